@@ -1,5 +1,5 @@
-// The build makes one module and one declaration file of this, for users to copy. Deno installs no package from a file,
-// and Supabase deploys only the files that a function imports. Nothing here may need a library, not even for its types.
+// Built into one module and one declaration file for users to copy. Deno can't install a package from a file, and
+// Supabase only deploys files that a function imports. Nothing here may depend on a library, even for types.
 
 export * from "../core/index.ts";
 export * from "../cron/index.ts";

@@ -1,69 +1,70 @@
 import type { Json, RunOptions } from "../../core/index.ts";
 import type { Subscribe } from "../../core/store/store.ts";
 
-// Commands on the state of tasks. Their arguments are JSON, so that they work over a store and over HTTP. Repeating a
-// command changes nothing. Times are the server's, in milliseconds since the epoch.
+// Task state commands. They're idempotent, and take JSON arguments so they work over both a store and HTTP. Timestamps
+// are server time, in milliseconds since the epoch.
 
-/** An occurrence of a job, or a key of `once`. */
+/** A job occurrence or a `once` key. */
 export type Task = { readonly job: string; readonly occurrence: string } | { readonly once: string };
 
-/** The lock that an attempt holds: the one of its job, or one for this task only. */
+/** Which lock an attempt holds: the job's lock or a per-task lock. */
 export type TaskLock = "job" | "task";
 
-/** Why a delivery did not run. */
+/** Why a delivery was skipped. */
 export type SkipReason = "succeeded" | "running" | "too-soon" | "overlap" | "exhausted";
 
-/** How an attempt ended. `withdrawn`: it started but never ran, so it does not count. */
+/** How an attempt ended. `withdrawn` means it started but never ran, so it doesn't count. */
 export type AttemptEnd = "succeeded" | "failed" | "abandoned" | "withdrawn";
 
 /** A request to start an attempt. */
 export interface BeginAsk {
   readonly task: Task;
-  /**
-   * The fencing token of the task's lock. 0 without a lease: the request then only returns why the task cannot start.
-   */
+  /** The task lock's fencing token. Without a lease, pass 0 to only learn why the task can't start. */
   readonly fence: number;
-  /** The attempt's number under this lease, from 1. */
+  /** The attempt number within this lease, starting at 1. */
   readonly round: number;
   readonly lock: TaskLock;
-  /** The maximum number of attempts of the task; 0 for no limit. */
+  /** Maximum attempts for the task, or 0 for unlimited. */
   readonly attempts: number;
   readonly lockAtMostForMs: number;
-  /** Without a lease, it applies to arrivals: of the new occurrences that ask within it, only the first may go on. */
+  /** Without a lease, this applies to arrivals: only the first new occurrence within the window can proceed. */
   readonly lockAtLeastForMs: number;
   readonly keepForMs: number;
   readonly scheduledAt: number | null;
   readonly schedule: string | null;
   readonly timeZone: string | null;
-  /** Stored with the schedule. Missing: the job keeps its setting. */
+  /** Stored with the schedule. If omitted, the job keeps its setting. */
   readonly missedAfterMs?: number;
   readonly host: string | null;
   readonly metadata: Json | null;
-  /** The task is refused if it was started with another fingerprint. Empty: no check. A key of `once` forgets it when it fails. */
+  /**
+   * Rejects the task if it was started with a different fingerprint. An empty string skips the check. A `once` key
+   * clears its fingerprint on failure.
+   */
   readonly fingerprint: string;
-  /** The id under which the history lists this call if it is skipped. */
+  /** This call's ID in the history if it's skipped. */
   readonly id: string;
   /** True if the lock is known to be held for this task. */
   readonly held: boolean;
-  /** Which of these states ends the call and is recorded in the history: the task runs already, or the lock is busy. */
+  /** Which states end the call and are recorded in the history: task already running, or lock busy. */
   readonly ends: { readonly running: boolean; readonly busy: boolean };
 }
 
-/** The store's reply to a request to begin an attempt. */
+/** The store's reply to `begin`. */
 export type BeginReply = { readonly now: number } & (
   | {
       readonly state: "began";
       readonly attempt: number;
-      /** The latest scheduled time of the job that was started before this one, if known. */
+      /** The job's latest scheduled time that was started before this one, if known. */
       readonly previousAt: number | null;
-      /** Set if an earlier attempt was cut off. */
+      /** Set if an earlier attempt was interrupted. */
       readonly interrupted?: true;
     }
   | {
       readonly state: "succeeded";
       readonly attempt: number;
       readonly endedAt: number;
-      /** JSON; `null` without a result. */
+      /** The result as JSON, or `null` if there's none. */
       readonly result: string | null;
       readonly resultTypes?: string;
       readonly remembered: boolean;
@@ -75,10 +76,10 @@ export type BeginReply = { readonly now: number } & (
   | {
       readonly state: "busy";
       // A legacy service omits this field.
-      /** When this call's turn comes, if the call ends here. */
+      /** How long to wait before retrying, if the call ends here. */
       readonly retryAfterMs?: number;
     }
-  /** `stale`: a later lease has started the task. `mismatch`: the fingerprint differs. */
+  /** `stale`: the task was started under a later lease. `mismatch`: the fingerprint differs. */
   | { readonly state: "stale" | "mismatch" }
 );
 
@@ -88,151 +89,155 @@ export interface FinishAsk {
   readonly fence: number;
   readonly round: number;
   readonly state: AttemptEnd;
-  /** JSON; `null` for none. */
+  /** The result as JSON, or `null` if there's none. */
   readonly result: string | null;
-  /** JSON that says which values of the result are not what JSON makes of them. Stored and returned as it is. */
+  /** JSON listing the result's values that plain JSON would change. Stored and returned verbatim. */
   readonly resultTypes?: string;
   /**
-   * False: the result could not be stored, or only a reader that knows all of its `resultTypes` may return it. For a
-   * failed attempt of a job: it was a refusal, which the history shows, but which does not count as an attempt.
+   * False if the result couldn't be stored, or may only be returned by readers that know all its `resultTypes`. For a
+   * failed job attempt, false marks a rejection, which appears in the history but doesn't count as an attempt.
    */
   readonly remembered: boolean;
   readonly error: string | null;
   readonly lockAtMostForMs: number;
-  /** 0 only for a success of `once`: its result then goes to the calls that wait, and the next call runs again. */
+  /** 0 is only valid for a successful `once`: waiting calls receive the result, and the next call runs again. */
   readonly keepForMs: number;
   readonly host: string | null;
   readonly metadata: Json | null;
 }
 
-/** The store's reply to the end of an attempt. */
+/** The store's reply to `finish`. */
 export interface FinishReply {
-  /** `stale`: a later attempt has started, and nothing was written. */
+  /** `stale` means a later attempt has started, so nothing was written. */
   readonly state: "recorded" | "stale";
   readonly now: number;
 }
 
-/** The record of a task. */
+/** A task's stored state. */
 export interface TaskRecord {
-  /** `unknown`: a later version of Holdfast wrote the record, in a format that this one cannot read. */
+  /** `unknown` means a newer Holdfast version wrote the record in a format this version can't read. */
   readonly state: "running" | "succeeded" | "failed" | "abandoned" | "idle" | "unknown";
   readonly attempt: number;
   readonly startedAt: number | null;
   readonly endedAt: number | null;
-  /** JSON; `null` without a result, or if it was not requested. */
+  /** The result as JSON, or `null` if there's none or it wasn't requested. */
   readonly result: string | null;
   readonly remembered: boolean;
   readonly error: string | null;
   // A legacy service omits this field.
-  /** Set for a key of `once`, if results or details were requested. */
+  /** Set for `once` keys if results or details were requested. */
   readonly once?: OnceDetails;
 }
 
-/** What `once` needs of a record besides the result. */
+/** Additional record fields that `once` needs. */
 export interface OnceDetails {
-  /** The fencing token of the latest attempt. */
+  /** The latest attempt's fencing token. */
   readonly fence: number;
-  /** As in `FinishAsk`. */
+  /** See `FinishAsk`. */
   readonly resultTypes?: string;
-  /** Set if the result is not kept. It is only for the calls that waited for this attempt, with this fingerprint. */
+  /**
+   * Set if the result isn't retained, and is only shared with calls that waited for this attempt with this fingerprint.
+   */
   readonly shared?: { readonly attempt: number; readonly fingerprint: string };
   /** When the record expires. Set if details were requested. */
   readonly keptUntil?: number;
 }
 
-/** One line of a job's history. */
+/** An entry in a job's history. */
 export interface RunRecord {
   /** Identifies the run within its job. */
   readonly id: string;
   readonly job: string;
   readonly occurrence: string;
   readonly scheduledAt: number | null;
-  /** `abandoned`: the lease was lost, for example by a crash. `skipped`: this delivery had nothing to do. */
+  /** `abandoned`: the lease was lost, for example in a crash. `skipped`: the delivery had nothing to do. */
   readonly state: "running" | "succeeded" | "failed" | "abandoned" | "skipped";
-  /** Why it was skipped. */
+  /** Why the run was skipped. */
   readonly why?: SkipReason;
   readonly attempt: number;
-  /** 0 if it was skipped. */
+  /** The fencing token, or 0 if skipped. */
   readonly fence: number;
   readonly startedAt: number;
   readonly endedAt: number | null;
   readonly host: string | null;
   readonly metadata: Json | null;
-  /** The error. For a success: set if the lease ended before the run did, so that another run may have overlapped. */
+  /** The error. On a successful run, it's set if the lease ended first, meaning another run may have overlapped. */
   readonly error: string | null;
 }
 
-/** What the store remembers of a job and its latest runs. */
+/** A job's stored state and recent runs. */
 export interface JobHistory {
   readonly now: number;
   readonly schedule: string | null;
   readonly timeZone: string | null;
-  /** When a run first had this schedule. `null` if unknown. */
+  /** When a run first used this schedule, or `null` if unknown. */
   readonly scheduledSince?: number | null;
-  /** How long after a scheduled time the job counts as missed. `null` if it has no such setting. */
+  /** How long after a scheduled time the run is considered missed, or `null` if unset. */
   readonly missedAfterMs?: number | null;
   readonly lastSucceededAt: number | null;
-  /** The latest scheduled time that has a success. A run with an id counts with its start. `null` if unknown. */
+  /** The latest scheduled time that succeeded, or `null` if unknown. Runs with an ID use their start time. */
   readonly succeededUntil?: number | null;
-  /** When a run last failed. A crashed run counts with its start, once the next run has begun. */
+  /** When a run last failed. A crash is recorded with the run's start time once the next run begins. */
   readonly lastFailedAt?: number | null;
-  /** The error of that failure. A crash keeps an error since the last success. */
+  /** The last failure's error. A crash preserves any error recorded since the last success. */
   readonly lastError?: string | null;
-  /** Newest first. The latest run that started and the latest that ended follow, if they are not among those asked for. */
+  /**
+   * Newest first. The most recently started and most recently ended runs are appended if they aren't already included.
+   */
   readonly runs: readonly RunRecord[];
 }
 
-/** One page of the jobs that the store knows. */
+/** One page of known jobs. */
 export interface JobPage {
   readonly jobs: readonly (JobHistory & { readonly job: string })[];
   /** "0" after the last page. */
   readonly cursor: string;
 }
 
-/** Only a task that was `reopened` runs again. The other values say why nothing changed. */
+/** Only a `reopened` task runs again. The other values explain why nothing changed. */
 export type Reopened = "reopened" | "succeeded" | "running" | "unknown";
 
 export interface ForgetAsk {
   readonly once: string;
-  /** The same in all repetitions of the request, so that they do not forget a later result. */
+  /** Stays the same across retries so they don't delete a later result. */
   readonly id: string;
-  /** The fencing token of the attempt whose result is meant. Another result stays. Default: any result. */
+  /** Only deletes the result of the attempt with this fencing token. Default: any result. */
   readonly fence?: number;
 }
 
-/** Commands on the state of jobs and tasks. */
+/** Commands that manage job and task state. */
 export interface CronCommands {
-  /** Begins an attempt at a task, or says why none may begin. */
+  /** Starts an attempt, or reports why it can't start. */
   begin(ask: BeginAsk, options: RunOptions): Promise<BeginReply>;
-  /** Records how an attempt has ended. */
+  /** Records an attempt's outcome. */
   finish(ask: FinishAsk, options: RunOptions): Promise<FinishReply>;
   /**
-   * Returns the record of each task, `null` for unknown ones. All tasks must belong to one job. With `details`, the
-   * record of a key of `once` says when it expires.
+   * Returns each task's record, or `null` for unknown tasks. All tasks must belong to one job. With `details`, records
+   * for `once` keys include their expiration time.
    */
   look(
     ask: { readonly tasks: readonly Task[]; readonly results: boolean; readonly details?: boolean },
     options: RunOptions,
   ): Promise<{ readonly now: number; readonly records: readonly (TaskRecord | null)[] }>;
-  /** Returns the latest runs of a job. */
+  /** Returns a job's latest runs. */
   history(ask: { readonly job: string; readonly limit: number }, options: RunOptions): Promise<JobHistory>;
   /** Returns the known jobs with their latest runs. */
   jobs(
     ask: { readonly prefix: string; readonly cursor: string; readonly limit: number },
     options: RunOptions,
   ): Promise<JobPage>;
-  /** Lets the next delivery run an occurrence that failed or was abandoned; with `force`, also one that succeeded. */
+  /** Lets the next delivery rerun a failed or abandoned occurrence or, with `force`, a successful one. */
   reopen?(
     ask: { readonly job: string; readonly occurrence: string; readonly force: boolean },
     options: RunOptions,
   ): Promise<Reopened>;
-  /** Deletes a job's schedule and history. The records of its occurrences stay. Returns false for an unknown job. */
+  /** Deletes a job's schedule and history, but keeps its occurrence records. Returns false for an unknown job. */
   removeJob?(ask: { readonly job: string }, options: RunOptions): Promise<boolean>;
-  /** Forgets the result, the attempts and the fingerprint of a key of `once`. Returns false if they stay. */
+  /** Clears a `once` key's result, attempts, and fingerprint. Returns false if they weren't cleared. */
   forget?(ask: ForgetAsk, options: RunOptions): Promise<boolean>;
-  /** Subscribes to the channel on which `finish` announces the end of an attempt of `once`. Without it, calls poll. */
+  /** Subscribes to the channel where `finish` announces that a `once` attempt ended. If omitted, callers poll. */
   readonly subscribe?: Subscribe | undefined;
 }
 
-/** The commands on single tasks. They are all that `once` needs. */
+/** The single-task commands, which are all that `once` needs. */
 export type TaskCommands = Pick<CronCommands, "begin" | "finish" | "look" | "forget" | "subscribe">;

@@ -10,10 +10,10 @@ import { lookScript } from "./scripts.generated.ts";
 import { sendScript } from "./send-script.ts";
 import type { Task } from "./task-commands.ts";
 
-/** A long script is stopped, and each task costs one command. */
+/** Each task costs one command, and long-running scripts get terminated. */
 export const TASKS_PER_SCRIPT = 50;
 
-/** What is known of a run's lock. `kind` is "unused" or missing if the database does not know the name. */
+/** The state of a run's lock. `kind` is "unused" or missing if the database doesn't know the lock. */
 export interface LockState {
   readonly kind: string | undefined;
   readonly holders: readonly { readonly fence: number; readonly metadata: Json | undefined }[];
@@ -23,7 +23,7 @@ export interface InspectsLocks {
   inspect(name: string): Promise<LockState>;
 }
 
-/** Reads the records of tasks in as many scripts as needed. */
+/** Reads task records, using as many script calls as needed. */
 export type ReadTasks = (
   tasks: readonly Task[],
   results: boolean,
@@ -34,7 +34,7 @@ export type ReadTasks = (
 export function createBatcher(store: Store, namespace: string) {
   const slotOf = createSlotLookup(store, namespace);
 
-  /** Makes a request for up to `most` rows in each slot. A row has the slot of its lock. */
+  /** Sends requests of up to `most` rows each, grouped by the slot of each row's lock. */
   return async function inScripts<Row, T>(
     rows: readonly Row[],
     most: number,
@@ -81,7 +81,7 @@ export function createTaskReader(
     const first = await look(tasks, args, options);
     const ended = await endedRuns(store, namespace, locks, tasks, first, options);
     if (ended.length === 0) return first;
-    // A run records its end before it releases its lock, so it may have ended properly in the meantime.
+    // Runs record their outcome before releasing the lock, so check whether this one just finished normally.
     const { now, found } = await look(tasks, args, options);
     const hasEnded = (run: FoundTask, i: number) => {
       const before = first.found[i];
@@ -99,16 +99,16 @@ export function inParts<T>(all: readonly T[], size: number): readonly T[][] {
   return Array.from({ length: Math.ceil(all.length / size) }, (_, i) => all.slice(i * size, (i + 1) * size));
 }
 
-/** The database remembers a lock for longer than this after it was held. */
+/** The database retains a lock for longer than this after it was last held. */
 const REMEMBERED_MS = 60_000;
 
-/** Tasks in the order of the request. */
+/** Tasks in request order. */
 interface FoundTasks {
   readonly now: number;
   readonly found: readonly (FoundTask | null)[];
 }
 
-/** Returns the state of locks in the order of their names, each with one holder at most. */
+/** Returns each lock's state, in `names` order, with at most one holder each. */
 export async function inspectLocks(
   store: Store,
   namespace: string,
@@ -127,8 +127,8 @@ export async function inspectLocks(
 }
 
 /**
- * Returns those that are recorded as running, but whose lock has ended. A killed process records no end, and its run could
- * last for `lockAtMostForMs`, but its lock is free much sooner.
+ * Returns runs that are recorded as running but no longer hold their lock. A killed process records no outcome, so its
+ * run could appear active for `lockAtMostForMs`, but its lock expires much sooner.
  */
 async function endedRuns(
   store: Store,
@@ -149,7 +149,7 @@ async function endedRuns(
     return lock?.holders.every(({ fence }) => fence !== run.fence);
   };
   const names = [...new Set(running.map(({ name }) => name))];
-  // Without the right to read locks, a run counts until its latest possible end.
+  // Without permission to read locks, assume a run is active until its deadline.
   const states = await inspectLocks(store, namespace, names, options).catch(() => []);
   const ended = running.filter(({ name, run }) => hasEnded(run, states[names.indexOf(name)]));
   if (!locks) return ended.map(({ run }) => run);

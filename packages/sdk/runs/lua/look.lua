@@ -1,15 +1,15 @@
--- Returns the records of tasks.
+-- Returns task records.
 --
 -- KEYS  the tasks, at most 50
--- ARGV  1 "1" to include results  2 "1" to include when each record expires, which costs a command
+-- ARGV  1 "1" to include results  2 "1" to include each record's expiration time, which costs a command
 -- reply {now, task, ...}, where a task is
 --       {state, attempts, start time, end time, deadline, "1" if the result is stored, error, result,
 --       fencing token, round, lock, the result's types, fingerprint,
---       the number of the attempt whose result is only shared, or 0, the time of expiry}
+--       the number of the attempt whose result is only shared, or 0, expiration time}
 --       | {}: there is no record
---       | {"newer"}: the record has a later version's format
+--       | {"newer"}: the record uses a newer format
 --
--- One step, so that all records are of the same moment.
+-- Runs atomically so the records form a consistent snapshot.
 local Clock = require('locks.clock')
 local Form = require('locks.form')
 local Task = require('runs.task')

@@ -1,6 +1,4 @@
-// Bytes in JSON, as base64.
-
-/** Only where the runtime has it. */
+/** Node's `Buffer`, if the runtime provides it. */
 export function nodeBuffer():
   | { isBuffer(value: unknown): boolean; from(bytes: ArrayLike<number>): Uint8Array }
   | undefined {
@@ -9,7 +7,7 @@ export function nodeBuffer():
 
 export type Bytes = ArrayBuffer | ArrayBufferView;
 
-/** A call takes only so many arguments. It is a multiple of 3, so that only the last part is padded. */
+/** Stays within the function argument limit. A multiple of 3, so only the last part is padded. */
 const BYTES_PER_PART = 3 * 4096;
 
 export function toBase64(value: Bytes): string {

@@ -1,10 +1,10 @@
 /**
- * Some versions of Node cancel a body when the original or its clone is garbage-collected, even if a new response has
- * taken that body. So the body keeps both alive.
+ * Some Node versions cancel a body when the original or its clone is garbage-collected, even if a new response now uses
+ * that body. This map keeps both alive as long as the body.
  */
 const owners = /* @__PURE__ */ new WeakMap<object, readonly object[]>();
 
-/** Clones a request or a response whose original goes on to other code. */
+/** Clones a request or response that other code will keep using. */
 export function cloneOf<T extends { clone(): T; readonly body: object | null }>(original: T): T {
   const clone = original.clone();
   const all = [...(owners.get(original) ?? []), original, clone];

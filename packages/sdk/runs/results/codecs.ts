@@ -1,22 +1,24 @@
 import { type Bytes, fromBase64, nodeBuffer, toBase64 } from "./bytes.ts";
 
-/** Turns one type of value that JSON lacks into something that JSON has, and back. */
+/** Converts a non-JSON type to and from a JSON-compatible value. */
 export interface Codec {
   matches(value: unknown): boolean;
-  /** At least this many characters of JSON, for values that are costly to encode. */
+  /** A lower bound on the JSON length, for values that are expensive to encode. */
   minLength?(value: never): number;
-  /** Returns a value that is encoded in turn. */
+  /** The return value is encoded recursively. */
   encode(value: never): unknown;
   decode(encoded: never): unknown;
 }
 
-/** Codecs by the name that is stored with their values. The first one that matches is used. */
+/** Codecs, keyed by the type name stored with their values. The first match wins. */
 export type Notation = Readonly<Record<string, Codec>>;
 
 const size = (collection: { size: number }) => collection.size;
 const byteLength = (bytes: Bytes) => bytes.byteLength;
 
-/** The notation that legacy builds read, too. Its bytes are lists of numbers, at up to four characters each. */
+/**
+ * The notation that legacy builds can also read. Bytes are stored as number arrays, at up to four characters per byte.
+ */
 export const FIRST_NOTATION: Notation = {
   undefined: { matches: (value) => value === undefined, encode: () => undefined, decode: () => undefined },
   number: {
@@ -57,7 +59,7 @@ export const FIRST_NOTATION: Notation = {
   },
 };
 
-/** A response whose body has been read. It is decoded as a `Response`. */
+/** A buffered response, which decodes to a `Response`. */
 export class ReadResponse {
   readonly init: ResponseInit;
   readonly body: Uint8Array<ArrayBuffer> | null;
@@ -84,7 +86,7 @@ const VIEWS = [
   "DataView",
 ];
 
-/** The whole notation: it also has responses, and all kinds of bytes, in base64. */
+/** The full notation, which adds responses and base64 encoding for all binary types. */
 export const WHOLE_NOTATION: Notation = /* @__PURE__ */ wholeNotation();
 
 function wholeNotation(): Notation {
@@ -114,7 +116,7 @@ function inBase64(matches: Codec["matches"], restore: (bytes: Uint8Array) => unk
   };
 }
 
-/** By its tag, since a sandbox, as of a test runner, has classes of its own. */
+/** Matches by tag because sandboxes, such as test runners, have their own classes. */
 function isOfClass(name: string): Codec["matches"] {
   return (value) => (value as { [Symbol.toStringTag]?: string } | undefined)?.[Symbol.toStringTag] === name;
 }

@@ -1,14 +1,14 @@
 import { onAbort } from "../../core/abort.ts";
 
-// Reads a response in order to store it, for `idempotent` and for `once`.
+// Reads responses so `idempotent` and `once` can store them.
 
 type Bytes = Uint8Array<ArrayBuffer>;
 type Stream = ReadableStream<Bytes>;
 
-/** A complete body, or if it was too long, a stream of all of it. */
+/** The buffered body or, if it's too long, a stream of the entire body. */
 type Taken = { readonly whole: Bytes } | { readonly longer: Stream };
 
-/** @throws The reason of `signal`, which also cancels the body. */
+/** @throws The abort reason of `signal`. Aborting also cancels the body. */
 export async function readUpTo(body: Stream | null, maxBytes: number, signal?: AbortSignal): Promise<Taken> {
   if (!body) return { whole: new Uint8Array() };
   signal?.throwIfAborted();
@@ -46,7 +46,7 @@ function resumed(chunks: readonly Bytes[], body: Stream): Stream {
   });
 }
 
-/** These describe one transfer, and the next one sets its own. */
+/** Headers specific to one transfer. A replay sets its own. */
 const OF_ONE_TRANSFER = [
   "connection",
   "content-length",
@@ -57,12 +57,12 @@ const OF_ONE_TRANSFER = [
   "upgrade",
 ];
 
-/** Frameworks copy cookies into headers of their own, such as `x-middleware-set-cookie` of Next.js. */
+/** Frameworks copy cookies into custom headers, such as Next.js's `x-middleware-set-cookie`. */
 const COOKIE_HEADER = /(^|-)cookie2?$/;
 
-/** Returns the headers that a later caller gets too. A cookie belongs to the first caller. */
+/** Returns the headers to replay. Cookies are excluded because they belong to the first caller. */
 export function headersToStore({ headers, url }: Pick<Response, "headers" | "url">): [string, string][] {
-  // A response with a URL came from `fetch`, which has decompressed its body.
+  // A response with a URL came from `fetch`, which already decompressed the body.
   const notStored = url === "" ? OF_ONE_TRANSFER : [...OF_ONE_TRANSFER, "content-encoding"];
   const all = [...headers];
   const cookies = all.flatMap(([name, value]) =>

@@ -1,14 +1,14 @@
 import { HoldfastError } from "../../core/index.ts";
 import { FIRST_NOTATION, type Notation, WHOLE_NOTATION } from "./codecs.ts";
 
-// A result is stored as JSON. Values that JSON would change, such as a Date or a BigInt, are listed beside it with
-// their paths and types. So legacy builds, which do not know the list, still read plain JSON.
+// Results are stored as JSON. Values that JSON would change, such as a Date or BigInt, are listed separately by path
+// and type, so legacy builds that ignore the list can still read plain JSON.
 
-/** A result as the store keeps it. */
+/** A result in its stored form. */
 export interface StoredResult {
-  /** `null` for `undefined`, and if it cannot be stored. */
+  /** `null` if the result is `undefined` or can't be stored. */
   readonly json: string | null;
-  /** The JSON of the list, if it is not empty. */
+  /** The type list as JSON, unless it's empty. */
   readonly types?: string | undefined;
   /** Why the result cannot be stored. */
   readonly refusal?: string | undefined;
@@ -16,7 +16,7 @@ export interface StoredResult {
 
 type Path = readonly (string | number)[];
 
-/** Never throws: the work is done, whatever it has returned. */
+/** Never throws, because the work is done regardless of what it returned. */
 export function encodeResult(result: unknown, maxLength: number, notation = FIRST_NOTATION): StoredResult {
   if (result === undefined) return { json: null };
   const codecs = Object.entries(notation);
@@ -48,18 +48,17 @@ export function refusalFor(error: unknown): StoredResult {
 const MAX_TYPES_LENGTH = 1_000_000;
 
 /**
- * The state of one pass through a result. The pass ends at the limits: reading a large result to its end would block
- * the thread, and with it the renewal of the lease.
+ * Traversal state. Traversal stops at the size limits because walking all of a large result would block the thread and
+ * delay lease renewal.
  */
 interface Walk {
   readonly codecs: readonly [string, Notation[string]][];
-  /** Where the current value is. */
   readonly path: Path[number][];
-  /** Paths with their types, as JSON. From the inside out, which is the order in which the values can be restored. */
+  /** Paths and their types as JSON, innermost first, which is the order they're restored in. */
   readonly typed: string[];
   readonly parents: Set<unknown>;
   readonly maxLength: number;
-  /** The values so far take at least this many characters. */
+  /** A lower bound on the JSON length so far. */
   length: number;
   typesLength: number;
 }
@@ -103,7 +102,7 @@ function encodePart(key: string | number, part: unknown, walk: Walk): unknown {
   walk.path.push(key);
   const encoded = toJsonValue(part, walk);
   walk.path.pop();
-  // JSON leaves out a field without a value.
+  // JSON omits fields without a value.
   const hasValue = !["undefined", "function", "symbol"].includes(typeof encoded);
   if (typeof key === "string" && hasValue) count(walk, key.length + '"":'.length);
   return encoded;
@@ -129,20 +128,20 @@ function isPlainValue(value: unknown): boolean {
   return value === null || typeof value === "string" || typeof value === "boolean" || Number.isFinite(value);
 }
 
-/** Whether an object has content that is not in its fields, as a Response or an Error does. */
+/** Whether an object has content outside its fields, like a Response or Error. */
 function hidesItsContent(value: object): boolean {
   const prototype = Object.getPrototypeOf(value);
   if (prototype === null || Object.getPrototypeOf(prototype) === null) return false;
-  // Built-in classes have this tag. Instances of the caller's own classes are stored as their fields.
+  // Built-in classes have this tag. Instances of user classes are stored as their fields.
   return value instanceof Error || Symbol.toStringTag in value || Object.keys(value).length === 0;
 }
 
-/** Prefers the platform's name, since libraries replace some classes by their own. */
+/** Prefers the built-in name because libraries replace some classes with their own. */
 function className(value: { readonly [Symbol.toStringTag]?: string }): string {
   return value[Symbol.toStringTag] ?? value.constructor.name;
 }
 
-/** @throws HoldfastError `unavailable` if something else has written the record. */
+/** @throws HoldfastError `unavailable` if something else wrote the record. */
 export function decodeResult(json: string | null, types?: string): unknown {
   if (json === null) return undefined;
   try {
@@ -155,12 +154,12 @@ export function decodeResult(json: string | null, types?: string): unknown {
   }
 }
 
-/** Follows own fields only, so that a key such as `__proto__` stays data. */
+/** Follows only own properties, so keys like `__proto__` are treated as data. */
 function restore(root: object, path: Path, type: string): void {
   const own = (parent: object, key: string | number) => Object.getOwnPropertyDescriptor(parent, key)?.value;
   const parent: object = path.slice(0, -1).reduce(own, root);
   const key = path.at(-1) ?? "";
-  // A type of a later version stays JSON.
+  // Leave types from newer versions as plain JSON.
   if (!Object.hasOwn(WHOLE_NOTATION, type)) return;
   const value = WHOLE_NOTATION[type]?.decode(own(parent, key) as never);
   Object.defineProperty(parent, key, { value, enumerable: true, writable: true, configurable: true });

@@ -1,14 +1,14 @@
-// `redirect()` and `notFound()` of web frameworks end a function by throwing. The function's work is done, so it
-// must not run again. The thrown values are recognized by their shape, since no framework is imported here.
+// Web frameworks implement `redirect()` and `notFound()` by throwing. The function's work is done, so it must not run
+// again. Thrown values are recognized by shape because this module doesn't import any framework.
 
-/** A redirect or a 404 that a function has thrown. */
+/** A redirect or 404 thrown by a function. */
 export interface ThrownAnswer {
   readonly status: number;
-  /** Where a redirect leads. */
+  /** The redirect URL. */
   readonly location?: string;
 }
 
-/** The stored form of a thrown redirect or 404. It has all that a repeated call needs to throw an equal one. */
+/** A stored redirect or 404, with everything needed to throw an equivalent value on replay. */
 export type StoredThrow = ThrownAnswer &
   (
     | { readonly form: "next"; readonly digest: string }
@@ -17,7 +17,7 @@ export type StoredThrow = ThrownAnswer &
     | { readonly form: "sveltekit" }
   );
 
-/** Stands for the result of a function that has thrown a redirect or a 404. */
+/** Represents the result of a function that threw a redirect or 404. */
 export class ThrownSuccess {
   readonly thrown: unknown;
   readonly stored: StoredThrow;
@@ -30,9 +30,12 @@ export class ThrownSuccess {
 
 const NOT_FOUND = 404;
 const NEXT_REDIRECT = /^NEXT_REDIRECT;\w+;(.*);(3\d\d);$/s;
-/** Next 15 and later, and earlier ones. `unauthorized()` and `forbidden()` say that nothing was done. */
+/**
+ * Next.js 15+ and earlier versions, respectively. `unauthorized()` and `forbidden()` are excluded because they mean
+ * nothing was done.
+ */
 const NEXT_NOT_FOUND: readonly unknown[] = ["NEXT_HTTP_ERROR_FALLBACK;404", "NEXT_NOT_FOUND"];
-/** Set by `redirectDocument()` and `replace()` of React Router. Other headers, such as cookies, are not stored. */
+/** Set by React Router's `redirectDocument()` and `replace()`. Other headers, such as cookies, aren't stored. */
 const NAVIGATION_HEADERS = ["x-remix-reload-document", "x-remix-replace"];
 
 /** Returns `undefined` for a real failure. */
@@ -54,7 +57,7 @@ function describeResponse(thrown: { type?: unknown; init?: ResponseInit | null }
   // React Router's `data(…, { status: 404 })`.
   if (thrown.type === "DataWithResponseInit" && thrown.init?.status === NOT_FOUND)
     return { form: "response", status: NOT_FOUND };
-  // A response with a URL came from `fetch`: throwing it reports a failed request.
+  // A response with a URL came from `fetch`, so throwing it signals a failed request.
   if (!(thrown instanceof Response) || thrown.url !== "") return undefined;
   const { status, headers } = thrown;
   const location = headers.get("location");
@@ -65,7 +68,7 @@ function describeResponse(thrown: { type?: unknown; init?: ResponseInit | null }
   return status === NOT_FOUND ? { form: "response", status } : undefined;
 }
 
-/** SvelteKit's classes are not errors, and have exactly these fields. Their names do not survive a minifier. */
+/** SvelteKit's classes don't extend Error and have exactly these fields. Their names don't survive minification. */
 function describeSvelteKit(thrown: { status?: unknown; location?: unknown }): StoredThrow | undefined {
   if (thrown instanceof Error) return undefined;
   const { status, location } = thrown;
@@ -85,7 +88,7 @@ export function answerOf({ status, location }: StoredThrow): ThrownAnswer {
   return { status, ...(location !== undefined && { location }) };
 }
 
-/** Returns the value that a repeated call throws, so that its caller gets the same redirect or 404 as the first caller. */
+/** Returns the value to throw on replay, so later callers get the same redirect or 404. */
 export function recreateThrow(stored: StoredThrow): unknown {
   const { status, location } = stored;
   if (stored.form === "next") {

@@ -21,33 +21,33 @@ import {
   versionsDiffer,
 } from "./protocol.ts";
 
-/** The time limit for one try, as in the other stores. */
+/** Per-request timeout, matching the other stores. */
 const TIMEOUT_MS = 5000;
 
 /**
- * Creates a store in the Durable Objects of the class {@link HoldfastObject}, so that a Worker needs no database and no
- * secret. Does no I/O, so you can create it in each request, or once at module scope.
+ * Creates a store backed by {@link HoldfastObject} Durable Objects, so a Worker doesn't need a database or secret.
+ * Creating it performs no I/O, so you can do so per request or at module scope.
  *
- * Each namespace is one object, which serves its commands one at a time. To scale out, use several namespaces. The
- * values of `update` are in the object of their lock, and those of a guard in that of the default namespace.
+ * Each namespace is one object, which runs commands one at a time. To scale out, use multiple namespaces. `update`
+ * values are stored in their lock's object, and guard values in the default namespace's object.
  *
- * It does what `memoryStore()` does. `transaction`, your own scripts, a quorum, the lock service and the command line
- * need Redis.
+ * It supports the same features as `memoryStore()`. `transaction`, custom scripts, quorums, the lock service, and the
+ * CLI require Redis.
  *
- * A request is repeated if the object restarts or does not answer. If the object is overloaded, the call rejects with
- * `unavailable` at once, unless it is already waiting for its turn. For the next second, or until the object answers,
- * the Worker sends it only renewals, releases and the results of finished runs.
+ * Requests are retried if the object restarts or doesn't respond. If the object is overloaded, the call rejects
+ * immediately with `unavailable`, unless it's already waiting for its turn. For the next second, or until the object
+ * responds, the Worker only sends it renewals, releases, and the results of finished runs.
  *
- * @param binding - The binding of the class in the Worker's `env`. A test under Node may put a `memoryStore()` there,
- * which is returned as it is.
- * @throws HoldfastError `invalid-argument` for something else than a binding. If it is `undefined`, each call rejects
- * with that error instead, since a build may import your modules without bindings.
+ * @param binding - The Durable Object binding from the Worker's `env`. Tests in Node can pass a `memoryStore()`, which
+ * is returned unchanged.
+ * @throws HoldfastError `invalid-argument` if the argument isn't a binding. If it's `undefined`, each call rejects with
+ * that error instead, because a build may import your modules without bindings.
  * @example
  * ```ts
  * const locks = createLocks({ store: durableObjectStore(env.HOLDFAST) });
  * ```
  *
- * A wrapper takes a function, which gets the arguments of the handler:
+ * Wrappers accept a function that receives the handler's arguments:
  *
  * ```ts
  * export { HoldfastObject } from "holdfast/durable-object";
@@ -69,7 +69,7 @@ export function durableObjectStore(binding: HoldfastBinding | Store): Store {
   };
 }
 
-/** Only an own property counts, since a stub seems to have every method. */
+/** Checks for an own property because a stub appears to have every method. */
 function isStore(binding: HoldfastBinding | Store): binding is Store {
   return Object.hasOwn(Object(binding), "lockCommands");
 }
@@ -115,7 +115,7 @@ async function listen(
   { ready, heard }: ListenEvents,
   signal: AbortSignal,
 ): Promise<void> {
-  // A namespace may have colons. What follows it has one.
+  // The namespace may contain colons, but the rest of the channel name has exactly one.
   const namespace = channel.split(":").slice(0, -2).join(":");
   const response = await newStub(binding, namespace).fetch(
     `${OBJECT_URL}?${new URLSearchParams({ channel })}`,
@@ -140,8 +140,8 @@ async function listen(
   }
 }
 
-/** A stub stays broken after an error, and belongs to the request that has created it. So each try gets its own. */
+/** Each try needs a new stub, because stubs stay broken after an error and belong to the request that created them. */
 function newStub(binding: HoldfastBinding, namespace: string): Stub {
-  // The keys of a guard are in no namespace.
+  // Guard keys have no namespace.
   return binding.get(binding.idFromName(namespace || DEFAULT_NAMESPACE) as never) as Stub;
 }

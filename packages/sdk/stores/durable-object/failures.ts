@@ -11,14 +11,14 @@ const HOW_TO_BIND =
   '"exports": { "HoldfastObject": { "type": "durable-object", "storage": "sqlite" } }. If the file has migrations, ' +
   'add { "tag": "holdfast", "new_sqlite_classes": ["HoldfastObject"] } to them instead of the exports.';
 
-/** The runtime says only "internal error" if the class is missing, as it does for a fault that passes. */
+/** The runtime reports only "internal error" for both a missing class and a transient fault. */
 const MAYBE_NOT_EXPORTED =
   ". If every call fails like this, the Worker's main module probably does not export the class HoldfastObject. " +
   "If a framework generates that module, export the class from a second Worker, and name it as script_name in the binding";
 
-/** @throws HoldfastError `invalid-argument` unless it is the binding of a Durable Object. */
+/** @throws HoldfastError `invalid-argument` unless it's a Durable Object binding. */
 export function checkBinding(binding: HoldfastBinding | undefined): asserts binding {
-  // A stub or the binding of a service seems to have every method. Unlike the binding of a class, it has `fetch`.
+  // Stubs and service bindings appear to have every method. Unlike class bindings, they have `fetch`.
   if (typeof binding?.idFromName === "function" && !("fetch" in binding)) return;
   const given = binding === undefined ? "undefined" : "something else";
   throw invalid(
@@ -29,7 +29,7 @@ export function checkBinding(binding: HoldfastBinding | undefined): asserts bind
   );
 }
 
-/** A development server answers with a 503 in the place of a Worker that it cannot find. */
+/** A development server returns 503 when it can't find the Worker. */
 export function wrongAnswer(status: number, text: string, body: string): HoldfastError {
   if (status !== 503) return wrongClass(`it returned HTTP ${status}`);
   const answered = explained("the binding of durableObjectStore answered 503", platformWords(text, [body]));
@@ -51,18 +51,18 @@ function wrongClass(explanation: string, options?: ErrorOptions): HoldfastError 
   return new HoldfastError("invalid-argument", `${problem} ${HOW_TO_BIND}`, options);
 }
 
-/** What the runtime adds to the error of a call to an object. */
+/** Properties the runtime adds to errors from Durable Object calls. */
 interface ObjectError extends Error {
   readonly retryable?: boolean;
   readonly overloaded?: boolean;
   readonly durableObjectReset?: boolean;
 }
 
-/** The free plan has daily allowances of requests, of rows and of active time. */
+/** The free plan has daily quotas for requests, rows, and active time. */
 const FREE_TIER = /Exceeded allowed .* free tier/i;
 const SPENDING_CAP = /Exceeded the account's spending cap/i;
 
-/** Whether an allowance of the free plan is used up, or the money that a paid account may spend. */
+/** Whether a free plan quota or a paid account's spending cap was exceeded. */
 export function isQuotaFailure(error: unknown): boolean {
   const message = String(Object(error).message ?? error);
   return FREE_TIER.test(message) || SPENDING_CAP.test(message);
@@ -80,17 +80,17 @@ export function explain(error: unknown, body: string): string {
 }
 
 /**
- * Returns the failure of a call that may be repeated.
+ * Returns the failure if it's retryable.
  *
- * @param body - The body of the request, whose secrets must stay out of the error.
- * @throws HoldfastError for any other.
+ * @param body - The request body, whose secrets must stay out of the error.
+ * @throws HoldfastError for any other failure.
  */
 export function readFailure(error: unknown, body: string): TryFailure {
   const { message = String(error), retryable, overloaded, durableObjectReset } = Object(error) as ObjectError;
   const explanation = explain(error, body);
   const text = `the Durable Object failed: ${explanation}`;
   const cause = containsSecret(error, { token: "", body }) ? undefined : error;
-  // Before the marks: a retry would fail too, even if the runtime has also reset the object.
+  // Check this before the error's flags: a retry would fail even if the runtime also reset the object.
   if (isQuotaFailure(error)) {
     const advice = SPENDING_CAP.test(message)
       ? "Raise the cap"
@@ -98,12 +98,12 @@ export function readFailure(error: unknown, body: string): TryFailure {
     throw new HoldfastError("refused", `${text}. ${advice}.`, { cause, reason: "quota" });
   }
   if (overloaded) throw overloadError(explanation, { cause });
-  // The runtime tells these only by their texts.
+  // These errors are only identifiable by message.
   if (/does not export a fetch|SQL is not enabled|not backed by SQLite/.test(message))
     throw wrongClass(explanation, { cause });
   if (/SQLITE_FULL/.test(message))
     throw new HoldfastError("refused", `${text}.`, { cause, reason: "out-of-memory" });
-  // Each command is safe to repeat, so what would be repeated over Redis needs no mark.
+  // Commands are idempotent, so errors we'd retry on Redis are retried even without a `retryable` flag.
   if (/^internal error/.test(message))
     return { retry: "network", text: text + MAYBE_NOT_EXPORTED, cause, isOutage: false };
   if (retryable || durableObjectReset || isNetworkError(Object(error)))

@@ -12,10 +12,10 @@ import { ensureSweep, sweep } from "./storage/sweep.ts";
  * The Durable Object behind {@link durableObjectStore}. Export it from your Worker's main module, and declare it in the
  * Worker's configuration with SQLite storage. Only Cloudflare's runtime calls its methods.
  *
- * One object holds one namespace. It answers only when a change is stored, so a restart or a deployment loses no lease.
- * It hibernates after ten seconds without a request, and deletes what has expired within a day.
+ * Each object holds one namespace. It responds only after changes are stored, so leases survive restarts and
+ * deployments. It hibernates after ten seconds without a request and deletes expired data within a day.
  *
- * The class imports nothing from `cloudflare:workers`, so tests under Node can still import your Worker.
+ * The class doesn't import `cloudflare:workers`, so tests in Node can still import your Worker.
  *
  * @example
  * ```ts
@@ -33,19 +33,19 @@ import { ensureSweep, sweep } from "./storage/sweep.ts";
  */
 export class HoldfastObject {
   /**
-   * Only a type, which Cloudflare's `DurableObjectNamespace<T>` requires of a class.
+   * A type-only brand required by Cloudflare's `DurableObjectNamespace<T>`.
    *
    * @internal
    */
   declare readonly __DURABLE_OBJECT_BRAND: never;
   readonly #state: ObjectState;
 
-  /** The runtime creates each object with its `DurableObjectState`. */
+  /** Called by the runtime with the object's `DurableObjectState`. */
   constructor(state: object, _env?: unknown) {
     this.#state = state as ObjectState;
   }
 
-  /** Runs a command of {@link durableObjectStore}, or opens its subscription. */
+  /** Runs a command or opens a subscription for {@link durableObjectStore}. */
   async fetch(request: Request): Promise<Response> {
     try {
       const body = await request.text();
@@ -54,23 +54,23 @@ export class HoldfastObject {
       if (channel !== null) return acceptSubscriber(this.#state, channel);
       return encodeAnswer(await this.#run(decode(body) as Call));
     } catch (error) {
-      // The runtime logs any other error, and tells the caller whether to try again.
+      // The runtime logs other errors and tells the caller whether to retry.
       if (!(error instanceof HoldfastError)) throw error;
       return encodeAnswer(describe(error));
     }
   }
 
-  /** Deletes what has expired. */
+  /** Deletes expired records. */
   async alarm(): Promise<void> {
     await sweep(this.#state.storage, Date.now());
   }
 
-  /** Confirms that a subscriber has left. */
+  /** Completes the close handshake when a subscriber disconnects. */
   webSocketClose(socket: object): void {
     (socket as Socket).close();
   }
 
-  /** Nothing is awaited from the first read to the last message, so no other command runs meanwhile. */
+  /** Nothing is awaited between the first read and the last message, so commands can't interleave. */
   async #run(call: Call): Promise<Answer> {
     if (!Object.hasOwn(COMMANDS, call.command)) throw versionsDiffer("the Worker", "its Durable Object");
     const { storage } = this.#state;
@@ -82,15 +82,16 @@ export class HoldfastObject {
     try {
       answer = { reply: execute(database, now, call) };
     } catch (error) {
-      // This one is the result of a whole command, which may have served waiters. Any other error leaves no trace.
+      // `kind-mismatch` comes from a completed command that may have served waiters, so save its changes. Other errors
+      // discard them.
       if (!hasCode(error, "kind-mismatch")) throw error;
       answer = describe(error);
     }
     const hasWritten = database.save();
-    // The runtime holds messages and the answer back until the writes are durable.
+    // The runtime holds back messages and the response until the writes are durable.
     channels.flush();
     if (!hasWritten) return answer;
-    // The command is stored, so its caller must not hear that it was refused. A later write sets the alarm.
+    // The command is already stored, so don't report it as rejected. A later write sets the alarm.
     await ensureSweep(storage, now).catch((error) => {
       if (!isQuotaFailure(error)) throw error;
     });

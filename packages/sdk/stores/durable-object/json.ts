@@ -1,5 +1,5 @@
-// JSON for rows and calls, with what plain JSON would lose: maps, `Infinity`, and `undefined` in an array. Each becomes
-// an object with the key `$`. So does an object of a user that has this key, which is thus never taken for one of them.
+// JSON encoding for rows and calls that preserves maps, `Infinity`, and `undefined` in arrays. Each becomes an object
+// with a `$` key. User objects that have this key are wrapped too, to avoid ambiguity.
 
 type Tagged =
   | { readonly $: "Map" | "Object"; readonly entries: [string, unknown][] }

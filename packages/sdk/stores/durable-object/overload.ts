@@ -3,12 +3,12 @@ import { HoldfastError } from "../../core/errors.ts";
 import type { Call } from "../memory/commands.ts";
 import type { HoldfastBinding } from "./platform.ts";
 
-// A call that fails causes more calls: its waiter polls again, and its attempt is cancelled until the store answers.
-// They would keep an object overloaded. So such an object is left alone for a moment, unless it answers another call.
+// Failed calls trigger more calls: waiters poll again, and cancellations are retried until the store responds. That
+// would keep an object overloaded, so we back off briefly unless it responds to another call.
 
 const REST_MS = 1000;
 
-/** These are sent all the same. Without them a lease would be lost or stay, or finished work would run again. */
+/** Sent even during overload. Otherwise, leases would be lost or stay held, or finished work would run again. */
 const HOLDERS_COMMANDS: readonly Call["command"][] = [
   "extend",
   "release",
@@ -24,7 +24,7 @@ interface Overload {
   readonly explanation: string;
 }
 
-/** When each namespace's object was overloaded. By binding, since a Worker may create a store in each request. */
+/** When each namespace's object was overloaded. Keyed by binding because a Worker may create a store per request. */
 const overloads = new WeakMap<HoldfastBinding, Map<string, Overload>>();
 
 export function noteOverload(binding: HoldfastBinding, namespace: string, explanation: string): void {
@@ -40,11 +40,11 @@ export function noteAnswer(binding: HoldfastBinding, namespace: string): void {
 export function checkLoad(binding: HoldfastBinding, { namespace, command }: Call): void {
   const overload = overloads.get(binding)?.get(namespace);
   if (overload === undefined || HOLDERS_COMMANDS.includes(command)) return;
-  // A Worker's clock may go back.
+  // A Worker's clock can move backward.
   if (Math.abs(systemClock.now() - overload.at) < REST_MS) throw overloadError(overload.explanation);
 }
 
-/** It does not say that nothing has happened, since an earlier try may have taken effect. */
+/** The message doesn't claim that nothing happened, because an earlier try may have taken effect. */
 export function overloadError(explanation: string, options?: ErrorOptions): HoldfastError {
   return new HoldfastError(
     "unavailable",

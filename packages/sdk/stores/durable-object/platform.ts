@@ -1,11 +1,10 @@
-// The parts of Cloudflare's API that this store uses. They are declared here, so that users need no particular version
-// of Cloudflare's types.
+// The Cloudflare APIs this store uses, declared here so users don't need a particular version of Cloudflare's types.
 
-/** The binding of the class {@link HoldfastObject} in a Worker's `env`: any `DurableObjectNamespace`. */
+/** The {@link HoldfastObject} binding in a Worker's `env`. Accepts any `DurableObjectNamespace`. */
 export interface HoldfastBinding {
-  /** Returns the id of the object for a namespace. */
+  /** Returns the object ID for a namespace. */
   idFromName(name: string): unknown;
-  /** Returns a stub of that object. */
+  /** Returns a stub for the object with this ID. */
   get(id: never): unknown;
 }
 

@@ -1,17 +1,17 @@
 import { type ErrorCode, HoldfastError } from "../../core/errors.ts";
 import { decode, encode } from "./json.ts";
 
-// What a Worker and its object say to each other. A command is a POST whose body is its `Call`, and is answered with an
-// `Answer`. A subscription is a WebSocket for the channel in the URL, which carries the messages as they are.
+// The protocol between a Worker and its Durable Object. A command POSTs a `Call` and receives an `Answer`. A
+// subscription is a WebSocket that relays messages verbatim from the channel named in the URL.
 //
-// The two sides can run different versions: during a deployment, or if the class belongs to another Worker. So each
-// request and response names its version, and each side refuses a newer one. Increase the version if the earlier one
-// would misunderstand a call or a reply, and go on answering earlier callers in their version.
+// The two sides can run different versions during a deployment, or if the class belongs to another Worker. Every
+// request and response therefore carries its version, and each side rejects newer ones. Increment the version if the
+// previous one would misinterpret a call or reply, and keep responding to older callers in their version.
 
 export const PROTOCOL_VERSION = 1;
 export const VERSION_HEADER = "holdfast-protocol";
 
-/** A stub ignores the host. */
+/** Stubs ignore the host. */
 export const OBJECT_URL = "https://holdfast.invalid/";
 
 export type Answer =
@@ -22,7 +22,7 @@ export function versionHeaders(): Record<string, string> {
   return { [VERSION_HEADER]: String(PROTOCOL_VERSION) };
 }
 
-/** The version that a request or a response names, or 0. */
+/** The protocol version, or 0 if the header is missing. */
 export function versionOf({ headers }: Request | Response): number {
   return Number(headers.get(VERSION_HEADER)) || 0;
 }
@@ -31,14 +31,13 @@ export function encodeAnswer(answer: Answer): Response {
   return new Response(encode(answer), { headers: versionHeaders() });
 }
 
-/** Returns the reply. @throws HoldfastError that the object has answered with. */
+/** @throws HoldfastError if the object responded with an error. */
 export function decodeAnswer(text: string): unknown {
   const answer = decode(text) as Answer;
   if ("error" in answer) throw new HoldfastError(answer.error.code, answer.error.message);
   return answer.reply;
 }
 
-/** `newer` and `older` name the two sides. */
 export function versionsDiffer(newer: string, older: string): HoldfastError {
   return new HoldfastError(
     "refused",

@@ -3,8 +3,8 @@ import { digest } from "./digest.ts";
 import type { ObjectState, Socket } from "./platform.ts";
 import { versionHeaders } from "./protocol.ts";
 
-// Channels are WebSockets that the runtime keeps, so they do not keep the object from hibernating. A socket's tag is
-// the digest of its channel, since a tag has at most 256 characters.
+// Channels are runtime-managed WebSockets, so they don't prevent hibernation. Each socket is tagged with its channel's
+// digest because tags are limited to 256 characters.
 
 const OPEN = 1;
 
@@ -15,7 +15,7 @@ export function acceptSubscriber(state: ObjectState, channel: string): Response 
   return new Response(null, { status: 101, headers: versionHeaders(), webSocket: theirs } as ResponseInit);
 }
 
-/** The channels of one command. Its messages wait for `flush`, since they report what may not be stored in the end. */
+/** Buffers one command's messages until `flush`, because the changes they announce might not be saved. */
 export function commandChannels(state: ObjectState): Database["channels"] & { flush(): void } {
   const messages: [channel: string, message: string][] = [];
   const findSubscribers = (channel: string) =>

@@ -25,8 +25,8 @@ import { forceRelease, resize } from "./lock/operate.ts";
 import { acquireAndRead, writeAndRelease } from "./update.ts";
 
 /**
- * Every command by its name. Arguments and replies are plain data, since they also travel between a Worker and its
- * Durable Object: a change of them is a change of that protocol (`durable-object/protocol.ts`).
+ * All commands by name. Arguments and replies are plain data because they're also sent between a Worker and its Durable
+ * Object. Changing them changes that protocol (`durable-object/protocol.ts`).
  */
 export const COMMANDS = {
   acquire,
@@ -80,7 +80,7 @@ export const COMMANDS = {
 
 export type Commands = typeof COMMANDS;
 
-/** A command, with the arguments that follow its step. */
+/** A command and its arguments, excluding the step. */
 export interface Call {
   readonly namespace: string;
   readonly command: keyof Commands;
@@ -100,7 +100,7 @@ function inspectIfLock(step: Step, name: string, limit: number) {
   }
 }
 
-/** The next cursor, and those keys that a page of names would have in Redis which begin with `prefix`. */
+/** Returns the next cursor and one page of lock names as Redis keys, filtered by `prefix`. */
 function listKeys(step: Step, cursor: string, prefix: string, count: number): [string, ...string[]] {
   const page = names(step).scan(cursor, count);
   const listed = page.keys.filter((name) => !isFreeTaskLock(step, name));
@@ -108,7 +108,7 @@ function listKeys(step: Step, cursor: string, prefix: string, count: number): [s
   return [page.cursor, ...keys.filter((key) => key.startsWith(prefix))];
 }
 
-/** Redis lists these too, since its SCAN does not see whether a lock is free. */
+/** Redis does list these locks, because SCAN can't tell whether a lock is free. */
 function isFreeTaskLock(step: Step, name: string): boolean {
   const lock = isTaskLock(name) ? findLock(step, name) : undefined;
   return lock !== undefined && lock.holders.length + lock.waiters.length === 0;

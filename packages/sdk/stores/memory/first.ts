@@ -2,7 +2,7 @@ import type { FirstRequest } from "../../first/commands/first-command.ts";
 import { openTable, type Step } from "./database/database.ts";
 import type { Table } from "./database/table.ts";
 
-/** The call that was the first with a key of `isFirst`. */
+/** The first `isFirst` call for a key. */
 export interface First {
   readonly callId: string;
   readonly keptUntil: number;
@@ -12,7 +12,7 @@ export function firsts(step: Step): Table<First> {
   return openTable(step, "firsts");
 }
 
-/** Gives a free key to this call, and returns whether the key is this call's. A repetition gets the same answer. */
+/** Claims the key if it's free, and returns whether this call owns it. Retries get the same result. */
 export function first(step: Step, { key, callId, forMs }: FirstRequest): boolean {
   const found = firsts(step).get(key);
   if (found) return found.callId === callId;

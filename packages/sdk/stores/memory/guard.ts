@@ -2,21 +2,21 @@ import type { GuardReply, GuardRequest } from "../../core/commands/guard-command
 import { openTable, type Step } from "./database/database.ts";
 import type { Table } from "./database/table.ts";
 
-/** A string of the user. */
+/** A user-supplied string. */
 export interface Value {
   readonly text: string;
   readonly keptUntil: number;
 }
 
-/** The greatest fencing token that a key was used with. It outlives the value, so a late write cannot bring that back. */
+/** The highest fencing token used with a key. It outlives the value so a stale write can't restore it. */
 export interface Fence {
   readonly fence: number;
-  /** The number of the latest write of each writer with this token. A repetition must not undo a later write. */
+  /** Each writer's latest write number under this token, so a retry can't undo a later write. */
   readonly writes: Map<string, number>;
   keptUntil: number;
 }
 
-/** The keys of users are in no namespace. */
+/** User keys have no namespace. */
 export function values(step: Step): Table<Value> {
   return openTable({ ...step, namespace: "" }, "values");
 }

@@ -3,20 +3,20 @@ import type { LatchAsk } from "../../core/commands/lock-commands.ts";
 import { publish, type Step } from "./database/database.ts";
 import { kindMismatch, names } from "./database/names.ts";
 
-/** A latch exists from its first count. At zero it is open, and stays so until it is forgotten. */
+/** A latch is created by its first countdown. It opens at zero and stays open until it expires. */
 export interface Latch {
   readonly kind: "latch";
-  /** The number that it counts down from. */
+  /** The initial count. */
   readonly capacity: number;
   remaining: number;
-  /** What remained after each attempt that counted. A repetition gets that answer, and counts nothing. */
+  /** The remaining count after each counted attempt. Retries get that value without counting down again. */
   readonly counted: Map<string, number>;
-  /** The longest time that a caller has asked for. */
+  /** The longest retention any caller requested. */
   keepMs: number;
   keptUntil: number;
 }
 
-/** Returns the remaining count. Without an attempt, it only reads. */
+/** Returns the remaining count. Only counts down if an attempt ID is given. */
 export function latch(step: Step, name: string, ask: LatchAsk): number {
   const found = findLatch(step, name, ask.count);
   return ask.attempt === "" ? read(step, found, ask) : countDown(step, name, found ?? newLatch(ask), ask);
@@ -46,7 +46,7 @@ function keep({ now }: Step, latch: Latch, keepMs: number): void {
   latch.keptUntil = now + latch.keepMs;
 }
 
-/** @throws HoldfastError `kind-mismatch` if the name is a lock, or a latch with another count. */
+/** @throws HoldfastError `kind-mismatch` if the name belongs to a lock, or a latch with a different count. */
 function findLatch(step: Step, name: string, count: number): Latch | undefined {
   const found = names(step).get(name);
   if (!found || found.kind === "unused") return undefined;

@@ -8,23 +8,23 @@ import { execute } from "./commands.ts";
 import { createDatabase, type MemoryDatabase } from "./database/database.ts";
 import { storeTime, testClock, watchLeaseEnds } from "./time.ts";
 
-/** The options of `memoryStore`. */
+/** Options for `memoryStore`. */
 export interface MemoryStoreOptions {
   /**
-   * The store's time is this clock's `wall()`. Pass the same clock to the store's clients. By default, the store and its
-   * clients follow the platform's clock, or the fake timers of a test.
+   * The clock whose `wall()` provides the store's time. Pass the same clock to the store's clients. By default, the
+   * store and its clients follow the platform clock or a test's fake timers.
    */
   readonly clock?: Clock;
 }
 
 /**
- * Creates an empty store in this process's memory, for tests. Clients that get the same store compete as processes with
- * one database do. It does no I/O and keeps no process alive.
+ * Creates an empty in-memory store for tests. Clients that share it contend for locks like processes that share a
+ * database. It performs no I/O and doesn't keep the process alive.
  *
- * It excludes nobody in another process or isolate, so never deploy it. It runs no Lua: your own scripts, and a quorum
- * over memory stores, are refused with `invalid-argument`.
+ * Never deploy it: its locks don't apply across processes or isolates. It can't run Lua, so custom scripts and quorums
+ * of memory stores are rejected with `invalid-argument`.
  *
- * @throws HoldfastError `invalid-argument` for options that cannot work.
+ * @throws HoldfastError `invalid-argument` if an option is invalid.
  * @example
  * ```ts
  * const locks = createLocks({ store: memoryStore() });
@@ -46,18 +46,18 @@ function storeOnTestClock(database: MemoryDatabase): StoreWithClock {
   return { ...store, run: (...request) => store.run(...request).finally(afterCommand), sharedClock };
 }
 
-/** The store over a database. `now` returns whole milliseconds since the epoch. */
+/** Wraps a database in a store. `now` returns integer milliseconds since the epoch. */
 export function storeOver(database: MemoryDatabase, now: () => number): Store {
   return {
     ...commandStore("memoryStore()", async (call, { signal, onSend }) => {
       if (signal?.aborted) throw signal.reason;
       onSend?.();
       const reply = await execute(database, now(), call);
-      // As over a network, a call that is aborted before its answer has arrived may have been executed.
+      // As on a real network, a call aborted before its response arrives may still have executed.
       if (signal?.aborted) throw signal.reason;
       return reply;
     }),
-    // Under Cloudflare's test runner one request cannot wake another, so waiters poll with their own timers.
+    // In Cloudflare's test runner, one request can't wake another, so waiters poll using their own timers.
     ...(!isWorkerd() && { subscribe: database.channels.subscribe }),
   };
 }

@@ -3,13 +3,13 @@ import type { MemoryDatabase } from "./database/database.ts";
 import { names } from "./database/names.ts";
 import { findLock } from "./lock/lock.ts";
 
-// A test may replace the timers, `Date` and `performance`, each without the others: `node:test` never replaces
-// `performance`. If a store and its clients read different ones, a lease expires in the store while its holder relies
-// on it. So they share one clock, and the store measures a lease as its holder does.
+// Tests can fake timers, `Date`, and `performance` independently (`node:test` never fakes `performance`). If a store
+// and its clients used different time sources, a lease could expire in the store while its holder still relied on it.
+// Sharing one clock makes them measure leases the same way.
 
 /** Real timers fire early by less than this. */
 const EARLY_MS = 2;
-/** The date counts whole milliseconds. */
+/** `Date` has millisecond resolution. */
 const ROUNDING_MS = 1;
 
 const platformSetTimeout = setTimeout;
@@ -19,25 +19,25 @@ function hasFakeTimers(): boolean {
   return setTimeout !== platformSetTimeout;
 }
 
-/** One moment on the test clock and by the date, with the `setTimeout` that was in use. */
+/** Simultaneous readings of the test clock and `Date`, with the `setTimeout` in use. */
 interface Reading {
   readonly setTimeout: unknown;
   readonly at: number;
   readonly date: number;
 }
 
-/** The platform's clock, whose `now()` also advances with fake timers, and with the date while those are in use. */
+/** The platform clock, except that `now()` also advances with fake timers, and with `Date` while they're installed. */
 export function testClock(): Clock {
   let latest = 0;
   let aheadMs = 0;
-  /** The moment from which the date counts. Each set of fake timers begins with a date of its own. */
+  /** The baseline for measuring elapsed time with `Date`. Each set of fake timers starts at its own date. */
   let origin: Reading | undefined;
   const now = () => {
     const byDate =
       hasFakeTimers() && origin?.setTimeout === setTimeout ? origin.at + Date.now() - origin.date : 0;
     const byPlatform = systemClock.now();
     latest = Math.max(latest, byPlatform + aheadMs, byDate);
-    // Also keeps the clock from going back when a fake `performance` begins at 0.
+    // Also prevents the clock from moving backward when a fake `performance` starts at 0.
     aheadMs = latest - byPlatform;
     if (hasFakeTimers() && origin?.setTimeout !== setTimeout)
       origin = { setTimeout, at: latest, date: Date.now() };
@@ -49,7 +49,7 @@ export function testClock(): Clock {
     setTimeout(fn, ms) {
       const start = { setTimeout, at: now(), date: Date.now() };
       return systemClock.setTimeout(() => {
-        // When a timer fires, its delay has passed, even if no clock shows that.
+        // When a timer fires, its delay has elapsed even if no clock shows it.
         if (start.at + ms - now() >= EARLY_MS) {
           latest = start.at + ms;
           // The test may have set the date back since the previous origin.
@@ -62,8 +62,8 @@ export function testClock(): Clock {
 }
 
 /**
- * The store's time in whole milliseconds. It is the date, except that it does not jump under a lease: a test that only
- * sets the date has not let a holder's timers run.
+ * The store's time in integer milliseconds. It follows `Date` but doesn't jump while a lease is held, because a test
+ * that only sets the date hasn't run the holder's timers.
  */
 export function storeTime(clock: Clock, database: MemoryDatabase): () => number {
   let start = { time: clock.wall(), at: instant(clock) };
@@ -73,18 +73,18 @@ export function storeTime(clock: Clock, database: MemoryDatabase): () => number 
     if (Math.abs(date - steady) <= ROUNDING_MS) return date;
     const ends = listLeaseEnds(database, steady);
     if (ends.some((end) => end > steady)) return steady;
-    // Going back would revive a lease that has expired and is still stored.
+    // Moving backward would revive an expired lease that's still stored.
     start = { time: ends.length > 0 ? Math.max(date, steady) : date, at: instant(clock) };
     return start.time;
   };
 }
 
-/** A timer for a whole lease would end that lease in a test that runs all its timers. */
+/** A timer spanning the whole lease would expire the lease in tests that run all timers. */
 const WATCH_MS = 1000;
 
 /**
- * If a test fakes the timers but not the date, only a timer shows that time has passed. The returned function keeps one
- * running until the last lease has ended, and is called after each command.
+ * If a test fakes timers but not `Date`, only a timer can reveal elapsed time. The returned function, called after each
+ * command, keeps a timer running until the last lease ends.
  */
 export function watchLeaseEnds(clock: Clock, database: MemoryDatabase, now: () => number): () => void {
   let latest: unknown;
@@ -92,13 +92,13 @@ export function watchLeaseEnds(clock: Clock, database: MemoryDatabase, now: () =
     if (!hasFakeTimers() || Date !== PlatformDate) return;
     const time = now();
     if (!listLeaseEnds(database, time).some((end) => end > time)) return;
-    // Earlier timers are not cleared: given one from before its reset, `node:test` removes another.
+    // Don't clear earlier timers: `node:test` removes the wrong one when given a timer created before its reset.
     const timer = backgroundTimer(clock, () => timer === latest && watch(), WATCH_MS);
     latest = timer;
   };
 }
 
-/** When each stored lease ends, in all namespaces. */
+/** Expiration times of stored leases in all namespaces. */
 function listLeaseEnds(database: MemoryDatabase, now: number): number[] {
   const namespaces = new Set([...database.tables.keys()].map((key) => key.slice(0, key.indexOf(" "))));
   return [...namespaces].flatMap((namespace) => {

@@ -10,7 +10,7 @@ import { findOwnLease } from "./lock/holders.ts";
 import { release } from "./lock/leases.ts";
 import { findLock, type Request } from "./lock/lock.ts";
 
-// `locks.update`: the read travels with the grant, and the write with the release.
+// `locks.update` piggybacks its read on the acquire and its write on the release.
 
 export function acquireAndRead(
   step: Step,
@@ -31,16 +31,16 @@ export interface WritingLease extends Claim {
   readonly fence: number;
 }
 
-/** The answer to a write, for its repetitions. */
+/** A write's result, stored for retries. */
 interface Receipt {
   readonly status: WriteStatus;
   readonly keptUntil: number;
 }
 
-/** How long a receipt outlives the lease. A client repeats its request until the lease is over. */
+/** How long a receipt outlives the lease. Clients retry until the lease ends. */
 const SPARE_MS = 60_000;
 
-/** Writes only while the lease is held, and the key holds what was read. A repetition gets the first answer. */
+/** Writes only if the lease is held and the value is unchanged since the read. Retries get the original result. */
 export function writeAndRelease(
   step: Step,
   key: string,

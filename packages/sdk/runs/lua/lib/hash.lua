@@ -1,7 +1,7 @@
--- Reads and writes the records of tasks and jobs. Each is a hash, described by a list of fields.
+-- Reads and writes task and job records. Each is a hash described by a list of fields.
 --
--- A record has a `format`; 1 if it is missing. Later versions may add fields, which this version keeps. If
--- they change the meaning of a field or key, they increase the format, and this version leaves it alone.
+-- A record's `format` is 1 if missing. Newer versions may add fields, which this version preserves. If they
+-- change what a field or key means, they increment the format, and this version leaves the record alone.
 local Form = require('locks.form')
 local Reply = require('locks.reply')
 
@@ -9,7 +9,7 @@ local Hash = {}
 
 local HASH_FORMAT = 1
 
--- `name` is the field's name in the scripts, `stored_as` its name in the hash.
+-- `name` is the field's name in scripts, and `stored_as` is its name in the hash.
 function Hash.text(name, stored_as)
   return { name = name, stored_as = stored_as }
 end
@@ -37,22 +37,21 @@ local function decode(fields, texts)
   return record
 end
 
--- Returns the record of a key that has none of the fields.
 function Hash.blank(fields)
   return decode(fields, {})
 end
 
--- Returns the record, or nil if a later version wrote it. A missing key gives a record of defaults.
+-- Returns the record, or nil if a newer version wrote it. A missing key yields default values.
 function Hash.read(key, fields)
   local names = {}
   for i, field in ipairs(fields) do
     names[i] = field.stored_as
   end
   local values = redis.pcall('HMGET', key, 'format', unpack(names))
-  -- A success is a list, with false for a missing field.
+  -- On success, HMGET returns a list with false for missing fields.
   if type(values) ~= 'table' or values[1] == nil then
     if Reply.has_code(values, 'WRONGTYPE') then return nil end
-    -- Any other error must reach the client. Repeating the command with `call` raises it unchanged.
+    -- Other errors must reach the client. Rerunning the command with `call` raises them unchanged.
     values = redis.call('HMGET', key, 'format', unpack(names))
   end
   local format = values[1]
@@ -60,7 +59,7 @@ function Hash.read(key, fields)
   return decode(fields, { unpack(values, 2) })
 end
 
--- Writes the fields that `changes` has, with one command. The others stay.
+-- Writes only the fields in `changes`, in a single command.
 function Hash.write(key, fields, changes)
   local names_and_values = {}
   for _, field in ipairs(fields) do
@@ -73,7 +72,7 @@ function Hash.write(key, fields, changes)
   if #names_and_values > 0 then redis.call('HSET', key, unpack(names_and_values)) end
 end
 
--- `is_deleted`: a set of the fields' names in the scripts.
+-- `is_deleted` is a set keyed by each field's `name`.
 function Hash.delete(key, fields, is_deleted)
   local names = {}
   for _, field in ipairs(fields) do

@@ -1,9 +1,9 @@
--- The record of a task: an occurrence of a job, or a key of `once`. An attempt is one execution of the task's
--- function, under a lease of its lock. (In the scripts of locks, an attempt is one call of acquire.)
+-- Task records. A task is a job occurrence or a `once` key. An attempt is one execution of the task's
+-- function while holding its lock. (In the lock scripts, an attempt is one acquire call.)
 --
--- A script can be stopped after any command, and its writes stay. So a single `Task.write` commits a change.
--- Writes before it have no effect on their own. Writes after it are repeated by the same request or a later
--- one.
+-- A script can be terminated after any command, with no rollback, so each change is committed by a single
+-- `Task.write`. Earlier writes have no effect on their own. Later writes are redone by a retry or a
+-- subsequent request.
 local Clock = require('locks.clock')
 local Form = require('locks.form')
 local Hash = require('runs.hash')
@@ -11,49 +11,49 @@ local Ttl = require('runs.ttl')
 
 local Task = {}
 
--- A record outlives the latest possible end of its attempt by this long.
+-- How long a record outlives its attempt's deadline.
 local TASK_SPARE_MS = 60000
 
--- A result that is not kept stays this long for the calls that have waited for it.
+-- How long a result that isn't retained stays available to waiting calls.
 local SHARED_FOR_MS = 60000
 
--- `idle`: no attempt counts. The only one was withdrawn, the task was reopened, or its result is not kept.
+-- `idle` means no attempt counts: the only one was withdrawn, the task was reopened, or its result isn't
+-- retained.
 local TASK_STATES = { 'running', 'succeeded', 'failed', 'abandoned', 'idle' }
 
 local TASK_FIELDS = {
   -- nil if there is no record.
   Hash.text('state', 'state'),
   Hash.number('attempts', 'attempt', 0),
-  -- The fencing token of the latest attempt's lease. Retries share a lease, and `round` counts them from 1.
+  -- The latest attempt's fencing token. Retries share a lease, and `round` numbers them from 1.
   Hash.number('fence', 'fence', 0),
   Hash.number('round', 'round', 0),
-  -- The call that began the latest attempt with the grant of its lock: see `Task.encode_begun_by`.
+  -- The call that started the latest attempt while acquiring its lock. See `Task.encode_begun_by`.
   Hash.text('begun_by', 'call'),
-  -- For a job: the latest calls that have begun an attempt in that way, or have given up (calls.lua).
+  -- Jobs only: recent calls that started an attempt that way or gave up (calls.lua).
   Hash.text('calls', 'calls'),
-  -- For `once`: the latest calls that have forgotten the key (forget.lua).
+  -- `once` only: recent calls that cleared the key (forget.lua).
   Hash.text('forgotten_by', 'forgotten'),
-  -- For `once`: the latest attempt whose result is not kept, and only goes to the calls that waited for it.
+  -- `once` only: the latest attempt whose result is shared with waiting calls but not retained.
   Hash.number('shared_attempt', 'shared', 0),
-  -- The types of that result. Legacy builds would leave them in `result_types`, beside a later result.
+  -- The shared result's types. In `result_types`, legacy builds would leave them attached to a later result.
   Hash.text('shared_types', 'sharedtypes'),
   Hash.number('started_at', 'started'),
   Hash.number('ended_at', 'ended'),
-  -- When the latest attempt must have ended.
   Hash.number('deadline', 'lasts'),
-  -- The lock that it holds: "job" or "task".
+  -- Which lock the attempt holds: "job" or "task".
   Hash.text('lock', 'lock'),
-  -- The latest scheduled time of the job that was started before this task, or "".
+  -- The job's latest scheduled time that was started before this task, or "".
   Hash.text('previous_time', 'before'),
-  -- For a job: the scheduled time, or else when the latest attempt started.
+  -- Jobs only: the scheduled time, falling back to the latest attempt's start time.
   Hash.number('counts_for', 'due'),
-  -- For a job: the longest keepForMs of its attempts. A start by hand may not know the job's.
+  -- Jobs only: the longest keepForMs of any attempt. A manual run may not know the job's setting.
   Hash.number('longest_keep_ms', 'keep', 0),
-  -- 1 if an attempt before the latest one was cut off.
+  -- 1 if an earlier attempt was interrupted.
   Hash.number('interrupted', 'interrupted', 0),
   Hash.text('fingerprint', 'print'),
-  -- The result as JSON, the types of its values that are not JSON, and 1 if it could be stored. After a
-  -- failure of `once`, the result describes the error.
+  -- The result as JSON, the types of its non-JSON values, and 1 if it could be stored. After `once` fails,
+  -- the result describes the error.
   Hash.text('result', 'result'),
   Hash.text('result_types', 'types'),
   Hash.number('result_stored', 'kept'),
@@ -67,7 +67,7 @@ local function is_task_state(state)
   return false
 end
 
--- Returns the task, or nil if a later version wrote it.
+-- Returns the task, or nil if a newer version wrote it.
 function Task.read(key)
   local task = Hash.read(key, TASK_FIELDS)
   if not task or (task.state and not is_task_state(task.state)) then return nil end
@@ -75,7 +75,7 @@ function Task.read(key)
   return task
 end
 
--- Creates an empty record with this TTL, or else reads the existing one. A new task is thus never read.
+-- Creates an empty record with this TTL, or reads the existing one. This saves a read for new tasks.
 function Task.create_or_read(key, ttl_ms)
   if not Ttl.try_create(key, Ttl.HASH, ttl_ms) then return Task.read(key) end
   local task = Hash.blank(TASK_FIELDS)
@@ -88,19 +88,19 @@ function Task.write(task, changes)
   Hash.write(task.key, TASK_FIELDS, changes)
 end
 
--- Call it before `Task.write`. A task without a state has no record yet, and gets one with the TTL.
+-- Call before `Task.write`. A task without a state has no record yet, so this creates one.
 function Task.set_ttl(task, ttl_ms)
   local exists = false
   if task.state then exists = redis.call('PEXPIRE', task.key, Form.digits(ttl_ms)) == 1 end
   if not exists then Ttl.create(task.key, Ttl.HASH, ttl_ms) end
 end
 
--- Returns the TTL of records while an attempt may still run.
+-- Returns the TTL for records whose attempt may still be running.
 function Task.running_ttl_ms(keep_ms, lock_at_most_ms)
   return math.max(keep_ms, lock_at_most_ms + TASK_SPARE_MS)
 end
 
--- Fencing token and round identify an attempt. They only increase, so comparing them detects delayed
+-- The fencing token and round identify an attempt. They only increase, so comparing them detects delayed
 -- requests.
 function Task.is_same_attempt(one, other)
   return one.fence == other.fence and one.round == other.round
@@ -111,36 +111,36 @@ function Task.is_later_attempt(one, other)
   return one.fence > other.fence
 end
 
--- The value of `begun_by`. It includes the fencing token because a start that does not travel with the grant
--- leaves `begun_by` as it is: the old value then no longer matches the task's token.
+-- Includes the fencing token because an attempt started separately from the lock acquisition leaves
+-- `begun_by` unchanged. The old value then no longer matches the task's token.
 function Task.encode_begun_by(call_id, fence)
   return call_id .. ' ' .. Form.digits(fence)
 end
 
--- Whether the task's running attempt was begun by this call, with its grant.
+-- Whether this call started the running attempt while acquiring the lock.
 function Task.is_running_for(task, call_id)
   if task.state ~= 'running' or task.round ~= 1 then return false end
   return task.begun_by == Task.encode_begun_by(call_id, task.fence)
 end
 
--- For an attempt that starts now: whether an earlier one was cut off, so that its effects are unknown.
+-- Called when an attempt starts: whether an earlier one was interrupted, leaving its effects unknown.
 function Task.was_interrupted(task)
   return task.state == 'running' or task.state == 'abandoned' or task.interrupted == 1
 end
 
--- Whether no attempt has succeeded, is running or was cut off. A key of `once` can then be used for a request
--- with another fingerprint.
+-- True if no attempt has succeeded, is running, or was interrupted. A `once` key can then be reused with a
+-- different fingerprint.
 function Task.is_free(task)
   return task.state ~= 'succeeded' and not Task.was_interrupted(task)
 end
 
--- An empty fingerprint matches every other one.
+-- An empty fingerprint matches anything.
 function Task.has_other_fingerprint(task, fingerprint)
   local stored = task.fingerprint or ''
   return stored ~= '' and fingerprint ~= '' and stored ~= fingerprint
 end
 
--- The number of the latest attempt that has ended. The record's result and error are that attempt's.
+-- The number of the last attempt that ended, which produced the record's result and error.
 function Task.ended_attempt(task)
   if task.state == 'running' then return task.attempts - 1 end
   return task.attempts
@@ -150,15 +150,15 @@ function Task.has_shared_result(task)
   return task.shared_attempt > 0 and task.shared_attempt == Task.ended_attempt(task)
 end
 
--- Returns the types of the result that is remembered or shared, or "".
+-- Returns the types of the retained or shared result, or "".
 function Task.types_of_result(task)
   if task.state == 'succeeded' then return task.result_types or '' end
   if Task.has_shared_result(task) then return task.shared_types end
   return ''
 end
 
--- Returns the fields of an attempt that starts now. `error` is not among them: calls of `once` that waited
--- for the previous attempt still need it. `start`: { fence, round, lock, lock_at_most_ms, fingerprint }.
+-- Returns the fields for a new attempt. Omits `error` because `once` calls that waited for the previous
+-- attempt still need it. `start`: { fence, round, lock, lock_at_most_ms, fingerprint }.
 function Task.next_attempt(task, start)
   local attempt = {
     state = 'running',
@@ -171,26 +171,26 @@ function Task.next_attempt(task, start)
     interrupted = Form.flag(Task.was_interrupted(task)),
     fingerprint = start.fingerprint,
   }
-  -- A shared result lasts through one more attempt, and must not pass for the result of another request.
+  -- A shared result survives one more attempt, but must not be mistaken for a different request's result.
   local still_shares = Task.has_shared_result(task) and start.fingerprint == (task.fingerprint or '')
   if task.shared_attempt > 0 and not still_shares then attempt.shared_attempt = 0 end
   return attempt
 end
 
--- Says what to do with a report of how an attempt ended. `ending`: { fence, round, state }.
---   "stale"     a later attempt has started, or another one has succeeded
---   "repeated"  it has been recorded
---   "ignored"   another ending of this attempt has been recorded, and only a success may replace that;
---               or it has succeeded, and the task was forgotten or reopened since
---   "new"       record it, also if the attempt's start has not arrived or was lost
+-- Decides how to handle an attempt's reported outcome. `ending`: { fence, round, state }.
+--   "stale"     a later attempt started, or another attempt succeeded
+--   "repeated"  already recorded
+--   "ignored"   this attempt has a different outcome recorded, which only a success can replace;
+--               or it succeeded and the task was then forgotten or reopened
+--   "new"       record it, even if the attempt's start request is delayed or lost
 function Task.judge_ending(task, ending)
   if Task.is_later_attempt(task, ending) then
-    -- No attempt follows a success under the same lease, so forget.lua or reopen.lua has raised the round.
+    -- No attempt follows a success under the same lease, so forget.lua or reopen.lua incremented the round.
     if ending.state == 'succeeded' and task.fence == ending.fence then return 'ignored' end
     return 'stale'
   end
   if Task.is_later_attempt(ending, task) then
-    -- The start of this attempt has not been recorded.
+    -- This attempt's start wasn't recorded.
     if task.state == 'succeeded' then return 'stale' end
     return 'new'
   end
@@ -202,8 +202,8 @@ function Task.judge_ending(task, ending)
   return 'ignored'
 end
 
--- Commits how an attempt ended. `ending` has the fields below, and `keep_ms`. A success that is kept for
--- 0 ms leaves the task idle, so that the next call runs again, whatever its version.
+-- Commits an attempt's outcome. `ending` has the fields below plus `keep_ms`. A success retained for 0 ms
+-- leaves the task idle, so the next call from any Holdfast version runs again.
 function Task.record_ending(task, ending)
   local ttl_ms = ending.keep_ms
   local changes = {
@@ -217,7 +217,7 @@ function Task.record_ending(task, ending)
     result_stored = ending.result_stored,
     error = ending.error,
   }
-  -- An attempt whose start was lost has the number of the one before it, but not its result.
+  -- An attempt whose start request was lost reuses the previous attempt's number, but not its result.
   if task.shared_attempt == ending.attempts then changes.shared_attempt = 0 end
   if ending.keep_ms == 0 then
     ttl_ms = SHARED_FOR_MS
@@ -232,20 +232,20 @@ function Task.record_ending(task, ending)
   Task.write(task, changes)
 end
 
--- Returns the state and the number of attempts without the latest one, which never ran.
+-- Returns the state and attempt count, excluding the latest attempt, which never ran.
 function Task.without_latest_attempt(task)
   local attempts = task.attempts - 1
   if attempts == 0 then return 'idle', 0 end
   return 'failed', attempts
 end
 
--- Commits that an attempt never ran. The record keeps its token and round, so that a delayed start is stale.
+-- Records that an attempt never ran. Keeps its token and round so a delayed start is rejected as stale.
 function Task.record_withdrawal(task, attempt, ttl_ms)
   local state, attempts = task.state or 'idle', task.attempts
   if Task.is_same_attempt(attempt, task) then
     state, attempts = Task.without_latest_attempt(task)
   elseif state == 'running' then
-    -- The start of this attempt has not been recorded. The earlier one has lost its lease.
+    -- This attempt's start wasn't recorded, and the previous attempt lost its lease.
     state = 'abandoned'
   end
   Ttl.ensure(task.key, Ttl.HASH, ttl_ms)

@@ -1,22 +1,22 @@
--- A script can be stopped after any command. So that no key stays for ever, each gets its TTL before it is
--- written to.
+-- A script can be terminated after any command, so each key gets its TTL before it's written. Otherwise,
+-- keys could persist forever.
 local Form = require('locks.form')
 local Reply = require('locks.reply')
 
 local Ttl = {}
 
--- Added to a minimum TTL, so that not every script has to extend it.
+-- Added to the minimum TTL so scripts don't have to extend it every time.
 Ttl.SPARE_MS = 900000
 
 -- What PTTL returns for a missing key.
 local NO_SUCH_KEY = -2
 
--- Only RESTORE creates a hash or a sorted set together with its TTL. These are DUMPs of both, each with one
--- placeholder: a field "-" without a value, and a member "-" with score 0.
+-- Only RESTORE creates a hash or sorted set and its TTL atomically. Each DUMP payload holds one placeholder:
+-- an empty field "-", or a member "-" with score 0.
 Ttl.HASH = '\004\001\001\045\000\006\000\187\107\222\254\155\209\022\073'
 Ttl.SET = '\003\001\001\045\001\048\006\000\205\160\022\252\159\041\089\062'
 
--- For a server that cannot read Redis dumps, or a user who may not RESTORE.
+-- Fallback for servers that can't read Redis dumps and users without RESTORE permission.
 local function create_without_restore(key, dump, ttl_ms)
   if dump == Ttl.SET then
     redis.call('ZADD', key, '0', '-')
@@ -27,13 +27,13 @@ local function create_without_restore(key, dump, ttl_ms)
   if reply ~= 1 then redis.call('HSET', key, '-', '') end
 end
 
--- Creates the key with a TTL. `dump`: Ttl.HASH or Ttl.SET. Returns false if the key exists, or if the server
--- refuses RESTORE.
+-- Creates the key with a TTL. `dump` is Ttl.HASH or Ttl.SET. Returns false if the key exists or the server
+-- rejects RESTORE.
 function Ttl.try_create(key, dump, ttl_ms)
   return Reply.is_ok(redis.pcall('RESTORE', key, Form.digits(ttl_ms), dump))
 end
 
--- Creates a key with a TTL, on any server. If the key exists, it only gets the TTL.
+-- Creates a key with a TTL on any server. If the key exists, only sets the TTL.
 function Ttl.create(key, dump, ttl_ms)
   local reply = redis.pcall('RESTORE', key, Form.digits(ttl_ms), dump)
   if Reply.is_ok(reply) then return end

@@ -8,7 +8,7 @@ import type { Storage } from "../platform.ts";
 import { FORMAT_VERSION, readRecord, type StoredRecord, writeRecord } from "./rows.ts";
 
 /**
- * A record stays this long after the time in its last fencing token. An object may restart on a machine whose clock is
+ * How long a record outlives the timestamp in its last fencing token. An object may restart on a machine whose clock is
  * behind, and the next token must still be greater.
  */
 const FENCE_KEPT_MS = HOUR_MS;
@@ -20,12 +20,12 @@ export interface Entry {
 }
 
 interface Contents {
-  /** The greatest fencing token of its locks, including those that are forgotten. */
+  /** The highest fencing token of this record's locks, including deleted ones. */
   fence: number;
   entries: Entry[];
 }
 
-/** The values at one address, as one command sees and changes them. */
+/** One command's working copy of the values at an address. */
 export class OpenRecord {
   readonly #storage: Storage;
   readonly #address: number;
@@ -33,7 +33,7 @@ export class OpenRecord {
   readonly #stored: StoredRecord | undefined;
   readonly #contents: Contents;
 
-  /** @throws HoldfastError `refused` if a newer version has written it. `subject` then names it. */
+  /** @throws HoldfastError `refused`, naming `subject`, if a newer version wrote the record. */
   constructor(storage: Storage, address: number, now: number, subject: string) {
     const stored = readRecord(storage, address);
     if (stored && stored.version > FORMAT_VERSION) throw writtenByNewerVersion(subject);
@@ -54,7 +54,7 @@ export class OpenRecord {
     return this.#contents.fence;
   }
 
-  /** Those that have not expired. */
+  /** Returns unexpired entries. */
   entries(): Entry[] {
     return this.#contents.entries.filter(({ value }) => value.keptUntil >= this.#now);
   }
@@ -67,11 +67,14 @@ export class OpenRecord {
   set(table: TableName, key: string, value: Expiring | undefined): void {
     const { entries } = this.#contents;
     const found = entries.findIndex((entry) => entry.table === table && entry.key === key);
-    // In its old place, so that a value which is set again as it was is no change.
+    // Keep the entry's position so that setting an identical value isn't seen as a change.
     entries.splice(found < 0 ? entries.length : found, 1, ...(value ? [{ table, key, value }] : []));
   }
 
-  /** Writes the record if it has changed, and returns whether it has. Commands change values in place, so it compares. */
+  /**
+   * Writes the record if it changed, and returns whether it did. Compares contents because commands mutate values in
+   * place.
+   */
   save(): boolean {
     if (encode(this.#contents) === (this.#stored?.text ?? encode(emptyContents()))) return false;
     const entries = this.entries();

@@ -1,12 +1,12 @@
 import type { Storage } from "../platform.ts";
 import { MAX_PARTS, sectionOf } from "./addresses.ts";
 
-// The one SQL table of an object. A record is a text at an address, in as many rows as it needs.
+// An object's only SQL table. Each record is a string at an address, split across rows as needed.
 
 /**
- * The version of the records, which includes the fields of the memory store's values. Increase it if the earlier
- * version would misread a record, and go on reading the earlier ones. The addresses and the columns never change: every
- * version must find a newer record to refuse it, and deletes it once it has expired.
+ * The record format version, which also covers the fields of the memory store's values. Increment it if the previous
+ * version would misread a record, and keep reading older formats. Addresses and columns never change, because every
+ * version must be able to find a newer record, reject it, and delete it once it expires.
  */
 export const FORMAT_VERSION = 1;
 
@@ -16,14 +16,17 @@ const PART_LENGTH = 600_000;
 export interface StoredRecord {
   readonly version: number;
   readonly text: string;
-  /** How many rows it has. */
+  /** The number of rows. */
   readonly parts: number;
 }
 
 const CREATE_TABLE =
   "CREATE TABLE holdfast (id INTEGER PRIMARY KEY, version INTEGER NOT NULL, kept_until INTEGER, text TEXT NOT NULL)";
 
-/** Runs a statement. The table is missing in a new object, and again after `storage.deleteAll()`, which ends no instance. */
+/**
+ * Creates the table on demand. It's missing in a new object and after `storage.deleteAll()`, which doesn't restart the
+ * instance.
+ */
 function query<Row>({ sql }: Storage, statement: string, ...values: (string | number | null)[]): Row[] {
   try {
     return sql.exec<Row>(statement, ...values).toArray();
@@ -45,7 +48,7 @@ export function readRecord(storage: Storage, address: number): StoredRecord | un
   return first && { version: first.version, text: rows.map(({ text }) => text).join(""), parts: rows.length };
 }
 
-/** `oldParts`: how many rows the record had before. */
+/** `oldParts` is the record's previous row count. */
 export function writeRecord(
   storage: Storage,
   address: number,
@@ -61,13 +64,13 @@ export function writeRecord(
 }
 
 /**
- * SQL for whether a row is the whole record of a task, without holder or waiter. Such records stay for days among those of
- * locks, and an index would add writes to every call. So SQLite finds them by their text, which is far quicker than
- * decoding it. In a pattern, `[[]` stands for `[`.
+ * SQL that matches a row containing a task's entire record, with no holders or waiters. These records stay among the
+ * lock records for days, and an index would add writes to every call. Instead, SQLite matches their text, which is much
+ * faster than decoding it. In a pattern, `[[]` matches `[`.
  *
- * Each pattern has a quote after a letter and before a colon, so it matches only the name of a field: in a string, that
- * quote would be escaped. In the section of tasks, all that users pass is stored as strings. Elsewhere they choose names
- * of fields too, as in the metadata of a job's runs.
+ * Each pattern has a quote between a letter and a colon, so it only matches field names: inside a string, that quote
+ * would be escaped. In the tasks section, all user input is stored as strings. In other sections, users can also choose
+ * field names, such as in run metadata.
  */
 function isFinishedTask(): string {
   const { start, end } = sectionOf("tasks");
@@ -75,12 +78,12 @@ function isFinishedTask(): string {
     AND text NOT GLOB '*holders":[[]{*' AND text NOT GLOB '*waiters":[[]{*'`;
 }
 
-/** Commands wait while a page of a list is read, so it ends after this many rows. */
+/** Limits the rows read per page, because listing blocks other commands. */
 const MAX_PAGE_ROWS = 20_000;
 
 /**
- * The addresses of about `count` records from `start` to before `end`, without those of finished tasks. `next` is set if
- * more may follow.
+ * Returns about `count` record addresses from `start` up to but excluding `end`, skipping finished tasks. `next` is set
+ * if more may follow.
  */
 export function listAddresses(
   storage: Storage,
@@ -99,7 +102,7 @@ export function listAddresses(
   return { addresses, next };
 }
 
-/** Sums up the first `count` rows in one, since handing a row to JavaScript takes longer than reading it. */
+/** Aggregates the first `count` rows into one, because passing a row to JavaScript is slower than reading it. */
 function readIds(storage: Storage, start: number, end: number, count: number) {
   type Summary = { count: number; last: number; listed: string };
   const [summary] = query<Summary>(
@@ -114,7 +117,7 @@ function readIds(storage: Storage, start: number, end: number, count: number) {
   return summary as Summary;
 }
 
-/** The first `count` records from `start` on. `keptUntil` is `null` for one that never expires. */
+/** The first `count` records from `start`. `keptUntil` is `null` for records that never expire. */
 export function listExpiries(storage: Storage, start: number, count: number) {
   return query<{ address: number; keptUntil: number | null }>(
     storage,
@@ -125,7 +128,7 @@ export function listExpiries(storage: Storage, start: number, count: number) {
   );
 }
 
-/** Deletes the rows of a record, except for its first `keptParts`. */
+/** Deletes a record's rows, except the first `keptParts`. */
 export function deleteRecord(storage: Storage, address: number, keptParts = 0): void {
   query(storage, "DELETE FROM holdfast WHERE id >= ? AND id < ?", address + keptParts, address + MAX_PARTS);
 }

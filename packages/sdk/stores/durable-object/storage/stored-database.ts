@@ -7,8 +7,8 @@ import { OpenRecord } from "./record.ts";
 import { listAddresses } from "./rows.ts";
 
 /**
- * The database of one command. It reads the records that the command asks for, and writes nothing before `save`. An
- * object has one namespace, so the namespace of a step is no part of an address.
+ * One command's view of the database. Reads records on demand and defers all writes until `save`. Addresses don't
+ * include the namespace because each object holds only one.
  */
 export class StoredDatabase implements Database {
   readonly channels: Database["channels"];
@@ -29,14 +29,14 @@ export class StoredDatabase implements Database {
     };
   }
 
-  /** A record notes the tokens of its locks when it is saved. */
+  /** No-op: records store their locks' fencing tokens when saved. */
   keepFence(): void {}
 
   lastFence(step: Step, name: string): number {
     return this.#open(step, "names", name).fence;
   }
 
-  /** Writes all changes or none. Returns whether there were any. */
+  /** Writes all changes atomically. Returns whether there were any. */
   save(): boolean {
     const records = [...this.#records.values()];
     return this.#storage.transactionSync(() => records.map((record) => record.save()).includes(true));
@@ -60,7 +60,7 @@ export class StoredDatabase implements Database {
     );
     const keys = addresses.flatMap((address) => {
       try {
-        // Not kept open: a page of records with large results would not fit into memory.
+        // Don't cache these records: a page of large results wouldn't fit in memory.
         const entries = new OpenRecord(this.#storage, address, now, "a record").entries();
         return entries.filter((entry) => entry.table === table).map(({ key }) => key);
       } catch (error) {

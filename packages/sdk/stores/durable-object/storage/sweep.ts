@@ -3,15 +3,15 @@ import type { Storage } from "../platform.ts";
 import { MAX_PARTS } from "./addresses.ts";
 import { deleteRecord, listExpiries } from "./rows.ts";
 
-// Commands ignore what has expired, so the alarm only frees storage. It reads all rows: a row that is read costs a
-// thousandth of one that is written, and an index by time would add writes to every command. Setting the alarm is a
-// write too, so commands leave one that is set as it is.
+// Commands ignore expired data, so the alarm only frees storage. It scans all rows because a read costs a thousandth of
+// a write, and an expiration index would add writes to every command. Setting the alarm is also a write, so commands
+// leave an existing alarm alone.
 
-/** A sweep reads each row once. With four sweeps a day, the reads of the free plan are enough for a million rows. */
+/** A sweep reads each row once. At four sweeps a day, the free plan's read quota covers a million rows. */
 const MIN_PAUSE_MS = 6 * HOUR_MS;
-/** Rows that are written during a pause may expire long before those that the sweep has seen. */
+/** Rows written between sweeps may expire long before the rows the last sweep saw. */
 const MAX_PAUSE_MS = DAY_MS;
-/** Commands wait while this many records are swept. */
+/** Commands are blocked while a batch is swept. */
 const BATCH_RECORDS = 1000;
 
 /** Call this after a write. */
@@ -19,7 +19,7 @@ export async function ensureSweep(storage: Storage, now: number): Promise<void> 
   if ((await storage.getAlarm()) === null) await storage.setAlarm(now + MIN_PAUSE_MS);
 }
 
-/** Deletes the records that have expired, and sets the alarm if others will. */
+/** Deletes expired records, and sets the alarm if others will expire later. */
 export async function sweep(storage: Storage, now: number): Promise<void> {
   let firstExpiry = Number.POSITIVE_INFINITY;
   for (let start = 0, hasMore = true; hasMore; ) {
@@ -30,7 +30,7 @@ export async function sweep(storage: Storage, now: number): Promise<void> {
       start = address + MAX_PARTS;
     }
     hasMore = records.length === BATCH_RECORDS;
-    // Lets commands run. One that writes sets the alarm, since a running alarm counts as none.
+    // Yield to commands. Any command that writes will set the alarm, because a running alarm appears unset.
     await storage.sync();
   }
   if (Number.isFinite(firstExpiry))

@@ -12,9 +12,9 @@ import { lockCommands } from "./lock-commands.ts";
 import { type CallScript, sender } from "./send.ts";
 
 /**
- * A store that turns each command into a call. `deliver` has it executed, here or elsewhere.
+ * A store that turns each command into a `Call`, which `deliver` executes locally or remotely.
  *
- * @param maker - The call that has created the store, for messages.
+ * @param maker - The factory function's name, for error messages.
  */
 export function commandStore(
   maker: string,
@@ -26,7 +26,7 @@ export function commandStore(
       return call ? (deliver(call, options) as Promise<Reply>) : Promise.reject(noLua(maker, script.name));
     },
     scan(cursor, pattern, count, options = {}) {
-      // A pattern of `keyPattern`: an escaped prefix, then `*}`.
+      // The pattern comes from `keyPattern`: an escaped prefix, then `*}`.
       const namespace = pattern.slice(0, pattern.indexOf(":{"));
       const prefix = pattern.slice(0, -"*}".length).replace(/\\(.)/g, "$1");
       return sender(store, namespace)("list-keys", [cursor, prefix, count], options);

@@ -8,7 +8,7 @@ import type { Reading, RunningAttempt } from "../jobs/running.ts";
 import { KEEP_MS } from "../lock/lock.ts";
 import { sender } from "./send.ts";
 
-/** The commands of jobs and `once` in one namespace. `locks`: those of the runs, if they are not this store's. */
+/** Job and `once` commands for one namespace. Pass `locks` if the runs' locks are in another store. */
 export function cronCommands(
   store: Store,
   namespace: string,
@@ -18,12 +18,12 @@ export function cronCommands(
 
   async function hasLostLease({ lock, fence, ageMs }: RunningAttempt, options: RunOptions): Promise<boolean> {
     const { kind = "unused", holders } = await (locks?.inspect(lock) ?? send("inspect", [lock, 1], options));
-    // Within a minute, a lock would be remembered. So an unknown one may be in another store.
+    // Locks are retained for a minute, so an unknown lock this recent may be in another store.
     if (kind === "unused" && ageMs <= KEEP_MS) return false;
     return holders.every((holder) => holder.fence !== fence);
   }
 
-  /** Sends a command that must know which of the running attempts have lost their lease. */
+  /** Sends a command that needs to know which running attempts lost their lease. */
   async function read<T>(options: RunOptions, ask: (lost: string[]) => Promise<Reading<T>>): Promise<T> {
     const { answer, running } = await ask([]);
     const isLost = await Promise.all(running.map((attempt) => hasLostLease(attempt, options)));

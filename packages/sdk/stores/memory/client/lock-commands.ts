@@ -6,7 +6,7 @@ import type { Emit, Verb } from "../../../core/events.ts";
 import type { Store } from "../../../core/store/store.ts";
 import { type Send, sender } from "./send.ts";
 
-/** The commands of locks in one namespace. */
+/** Lock commands for one namespace. */
 export function lockCommands(store: Store, namespace: string, emit: Emit): StoreCommands {
   const send = sender(store, namespace);
 

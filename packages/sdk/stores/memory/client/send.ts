@@ -2,8 +2,8 @@ import type { RunOptions, Script, Store } from "../../../core/store/store.ts";
 import type { Call, Commands } from "../commands.ts";
 import type { Step } from "../database/database.ts";
 
-// Every command passes through the store's `run`, as a script with a call in place of Lua. So a wrapper
-// (`{ ...store, run }`) can count, delay, repeat or fail requests, as with any other store.
+// Every command goes through the store's `run` as a script carrying a call instead of Lua. This lets a wrapper (`{
+// ...store, run }`) count, delay, duplicate, or fail requests, as with any other store.
 
 export interface CallScript extends Script {
   readonly call: Call;
@@ -17,7 +17,7 @@ export type Send = <Name extends keyof Commands>(
   options: RunOptions,
 ) => Promise<ReturnType<Commands[Name]>>;
 
-/** Sends the commands of a namespace to a store of `commandStore`, or to a wrapper of one. */
+/** Sends a namespace's commands to a `commandStore`, which may be wrapped. */
 export function sender(store: Pick<Store, "run">, namespace: string): Send {
   return async (command, args, options) => {
     const call = { namespace, command, args };

@@ -1,6 +1,6 @@
 import type { Subscribe } from "../../../core/store/store.ts";
 
-/** Publish and subscribe, as in Redis: a message reaches those who are subscribed at that moment, and nobody later. */
+/** Redis-style pub/sub: messages only reach current subscribers. */
 export interface Channels {
   readonly subscribe: Subscribe;
   publish(channel: string, message: string): void;
@@ -30,7 +30,8 @@ export function createChannels(): Channels {
       return { closed };
     },
     publish(channel, message) {
-      // Deliver after the command has ended. Fake timers stop timers and may stop `queueMicrotask`, but no promise.
+      // Deliver after the command finishes. Fake timers may intercept `queueMicrotask` as well as timers, but not
+      // promises.
       for (const { onMessage } of findSubscribers(channel)) void Promise.resolve(message).then(onMessage);
     },
     hasSubscriber: (channel) => findSubscribers(channel).length > 0,

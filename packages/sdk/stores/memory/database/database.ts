@@ -13,27 +13,27 @@ export type TableName =
   | "firsts";
 
 /**
- * What commands work on: maps in memory, or the storage of a Durable Object. The object stores the values of the tables
- * as they are, so a change of their fields is a change of its format (`durable-object/storage/rows.ts`).
+ * The storage that commands use: in-memory maps or Durable Object storage. The Durable Object stores table values
+ * verbatim, so changing their fields changes its format (`durable-object/storage/rows.ts`).
  */
 export interface Database {
   table(step: Step, name: TableName): Table<Expiring>;
   readonly channels: Pick<Channels, "publish" | "hasSubscriber">;
-  /** Remembers the fencing tokens of a new lock for longer than the lock. */
+  /** Retains a new lock's fencing tokens beyond the lock's lifetime. */
   keepFence(step: Step, name: string, lock: { readonly fence: number }): void;
-  /** The last fencing token of a name whose lock is forgotten, or 0. */
+  /** The last fencing token of a deleted lock, or 0. */
   lastFence(step: Step, name: string): number;
 }
 
 export interface MemoryDatabase extends Database {
-  /** By namespace and name, with a space between them. */
+  /** Keyed by namespace and table name, separated by a space. */
   readonly tables: Map<string, Map<string, Expiring>>;
   readonly channels: Channels;
 }
 
 export function createDatabase(): MemoryDatabase {
   const tables: MemoryDatabase["tables"] = new Map();
-  /** The latest lock of each name, which may never grant, and the greatest token of those before it. */
+  /** Each name's latest lock, which may never be acquired, and the highest token of its predecessors. */
   const fences = new Map<string, { readonly lock: { readonly fence: number }; readonly earlier: number }>();
   const lastFence: Database["lastFence"] = ({ namespace }, name) => {
     const kept = fences.get(`${namespace} ${name}`);
@@ -54,15 +54,15 @@ export function createDatabase(): MemoryDatabase {
   };
 }
 
-/** One command as it runs. Like a script in Redis, it sees one time, and nothing else runs meanwhile. */
+/** A command's execution context. Like a Redis script, a command runs atomically and sees a fixed time. */
 export interface Step {
   readonly database: Database;
   readonly namespace: string;
-  /** Whole milliseconds since the epoch. */
+  /** Integer milliseconds since the epoch. */
   readonly now: number;
 }
 
-/** The table of this name in the command's namespace. Each table is used by one file, which knows its values. */
+/** Opens a table in the command's namespace. Each table is used by one file, which knows its value type. */
 export function openTable<Value extends Expiring>(step: Step, name: TableName): Table<Value> {
   return step.database.table(step, name) as Table<Value>;
 }

@@ -2,7 +2,7 @@ import { HoldfastError } from "../../../core/errors.ts";
 import { openTable, type Step } from "./database.ts";
 import type { Expiring, Table } from "./table.ts";
 
-/** What a name stands for: a lock of some kind, or a latch. It is never two of them at a time. */
+/** What a name refers to: exactly one kind of lock, or a latch. */
 export interface Named extends Expiring {
   readonly kind: string;
   readonly capacity: number;

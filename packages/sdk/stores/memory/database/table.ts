@@ -1,15 +1,15 @@
-/** A value that is deleted after a time, like a Redis key with a TTL. */
+/** A value that expires, like a Redis key with a TTL. */
 export interface Expiring {
   /** The last millisecond in which it exists. */
   readonly keptUntil: number;
 }
 
-/** Values that expire, as they are at one time. A command changes a value in place, and sets only a new one. */
+/** Expiring values, viewed at a fixed time. Commands mutate values in place and only call `set` for new ones. */
 export interface Table<Value extends Expiring> {
   get(key: string): Value | undefined;
   set(key: string, value: Value): void;
   delete(key: string): void;
-  /** A page of keys, as with SCAN: `count` is a hint, and the cursor "0" is both the first and the last. */
+  /** Returns a page of keys, like SCAN: `count` is a hint, and iteration starts and ends with cursor "0". */
   scan(cursor: string, count: number): KeyPage;
 }
 
@@ -19,10 +19,10 @@ export interface KeyPage {
   readonly cursor: string;
 }
 
-/** How many values each write looks at, so that those that nobody reads again do not stay forever. */
+/** How many values each write checks for expiration, so unread values don't stay forever. */
 const SWEPT_PER_WRITE = 2;
 
-/** A table in memory. It sets no timer, so it keeps no process alive. */
+/** An in-memory table. It doesn't use timers, so it won't keep the process alive. */
 export class MapTable<Value extends Expiring> implements Table<Value> {
   readonly #values: Map<string, Value>;
   readonly #now: number;
@@ -48,7 +48,6 @@ export class MapTable<Value extends Expiring> implements Table<Value> {
     this.#values.delete(key);
   }
 
-  /** All keys, in one page. */
   scan(): KeyPage {
     return {
       keys: [...this.#values.keys()].filter((key) => this.get(key) !== undefined).sort(),

@@ -23,7 +23,7 @@ import {
   startAttempt,
 } from "./task.ts";
 
-/** Starts an attempt under a lease of the task's lock, or says why it cannot. Without a lease, it only says why. */
+/** Starts an attempt under the task's lock, or reports why it can't. Without a lease, it only reports why. */
 export function begin(step: Step, ask: StoreBeginAsk): BeginReply {
   const { now } = step;
   const known = findTask(step, ask.task);
@@ -40,7 +40,7 @@ export function begin(step: Step, ask: StoreBeginAsk): BeginReply {
   if (compareAttempts(ask, task.latest) <= 0) return { state: "stale", now };
 
   if (task.state === "running") {
-    // This lease proves that the one before has ended.
+    // This lease proves that the previous one ended.
     endRun(step, ask.task, runId(task.latest), { state: "abandoned", endedAt: now });
     Object.assign(task, { state: "abandoned", endedAt: now, error: null });
   }
@@ -57,7 +57,7 @@ function answerWithoutLease(delivery: Delivery, isNew: boolean): BeginReply {
   if (ask.held) return refuseAsRunning(delivery, now + ask.lockAtMostForMs);
   if (task.state !== "running" && hasNoAttemptLeft(delivery)) return refuseAsExhausted(delivery);
 
-  // New occurrences that arrive within lockAtLeastForMs are one tick under several names. Only the first may queue.
+  // New occurrences arriving within lockAtLeastForMs are the same tick with different IDs. Only the first may queue.
   if ("job" in ask.task && isNew && ask.lockAtLeastForMs > 0) {
     if (job?.arrival && isForAnother(delivery, job.arrival))
       return refuseAsTooSoon(delivery, job.arrival, true);
@@ -72,7 +72,7 @@ function start({ step, ask, task, job }: Delivery): void {
   startAttempt(task, ask, now);
   if (task.previousAt === undefined) task.previousAt = findPreviousTime(job, ask);
   saveTask(step, task, runningKeepMs(ask));
-  // A key of `once` keeps the previous error for the calls that waited for that attempt.
+  // A `once` key keeps the previous error for calls that waited for that attempt.
   if ("once" in ask.task) return;
 
   task.error = null;
@@ -100,7 +100,7 @@ function reportStart({ step, ask, task }: Delivery): BeginReply {
   return { state: "began", now, attempt, previousAt, ...(task.wasInterrupted && { interrupted: true }) };
 }
 
-/** A later lease of its lock proves that an attempt has ended. Without that proof, it counts until its deadline. */
+/** A later lease on the same lock proves an attempt ended. Otherwise, assume it's running until its deadline. */
 function mayStillRun({ step, ask, task, job }: Delivery): boolean {
   if (task.state !== "running" || (ask.fence > 0 && ask.lock === task.lock)) return false;
   if (task.lock === "job" && (job?.fence ?? 0) > task.latest.fence) return false;

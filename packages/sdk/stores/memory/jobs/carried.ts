@@ -20,11 +20,11 @@ import {
   type TaskState,
 } from "./task.ts";
 
-// A run of a job in two requests: it begins with the grant of its lock, and finishes with the release.
+// Runs a job in two requests: the start is piggybacked on the acquire, and the finish on the release.
 
 const MAX_CALLS = 16;
 
-/** Asks whether there is anything to do. If so, it tries to take the lock, and begins with the grant. */
+/** If there's work to do, tries to acquire the lock and start an attempt. */
 export function acquireAndBeginJob(
   step: Step,
   { wouldQueue, ...delivery }: ArrivalAsk,
@@ -61,7 +61,7 @@ export function finishAndReleaseJob(
   return { wasHeld: release(step, lease.name, lease), work: state };
 }
 
-/** Cancels the attempt that a call without a reply may have begun. If its request is still on the way, that will be stale. */
+/** Cancels any attempt started by a call that got no reply. If its request is still in flight, it becomes stale. */
 export function withdrawJobStart(step: Step, call: JobCall): void {
   const task = findTask(step, call.task) ?? newTask(call.task);
   if (isRunningFor(task, call)) {
@@ -77,7 +77,10 @@ function noteCall(task: TaskState, { id }: JobCall): void {
   if (!calls.includes(id)) task.calls = [id, ...calls].slice(0, MAX_CALLS);
 }
 
-/** Whether the call has given up, or its attempt has ended. A late request of it would start one that nobody runs. */
+/**
+ * Whether the call gave up or its attempt ended. Its delayed requests would otherwise start an attempt that nobody
+ * runs.
+ */
 function isOver(task: TaskState, call: JobCall): boolean {
   return (task.calls?.includes(call.id) ?? false) && !isRunningFor(task, call);
 }

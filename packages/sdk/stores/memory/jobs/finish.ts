@@ -16,7 +16,7 @@ import {
   type TaskState,
 } from "./task.ts";
 
-/** Records how an attempt has ended. Its `begin` may never have arrived. */
+/** Records an attempt's outcome, even if its `begin` never arrived. */
 export function finish(step: Step, ask: FinishAsk): FinishReply {
   const { now } = step;
   const task = findTask(step, ask.task) ?? newTask(ask.task);
@@ -31,7 +31,7 @@ export function finish(step: Step, ask: FinishAsk): FinishReply {
   if (verdict === "new") {
     const attemptsBefore = task.attempts - Number(compareAttempts(ask, task.latest) === 0);
     recordEnding(step, task, ending, now);
-    // A refusal does not count.
+    // A rejection doesn't count as an attempt.
     if ("job" in ask.task && ask.state === "failed" && !ask.remembered) task.attempts = attemptsBefore;
   }
   const endedAt = task.endedAt ?? now;
@@ -41,23 +41,23 @@ export function finish(step: Step, ask: FinishAsk): FinishReply {
   return { state: "recorded", now: endedAt };
 }
 
-/** Says what to do with a report of how an attempt ended. */
+/** Decides how to handle an attempt's reported outcome. */
 export function judgeEnding(
   task: TaskState,
   ending: Pick<FinishAsk, "fence" | "round" | "state">,
 ): "new" | "repeated" | "ignored" | "stale" {
   const order = compareAttempts(ending, task.latest);
-  // No attempt follows a success under the same lease, so the task was forgotten or reopened since.
+  // No attempt follows a success under the same lease, so the task has since been forgotten or reopened.
   if (order < 0 && ending.state === "succeeded" && ending.fence === task.latest.fence) return "ignored";
   if (order < 0) return "stale";
   if (order > 0) return task.state === "succeeded" ? "stale" : "new";
   if (task.state === ending.state) return "repeated";
   if (task.state === "idle" && ending.state === "succeeded" && hasSharedResult(task)) return "repeated";
-  // If the attempt has ended in another way, only a success counts, since its work is done.
+  // Only a success can replace a recorded outcome, because its work is done.
   return task.state === "running" || ending.state === "succeeded" ? "new" : "ignored";
 }
 
-/** The end of an attempt that has run. */
+/** The outcome of an attempt that ran. */
 interface Ending
   extends Pick<
     FinishAsk,
@@ -66,15 +66,15 @@ interface Ending
   readonly state: "succeeded" | "failed" | "abandoned";
 }
 
-/** A result that is not kept stays this long for the calls that have waited for it. */
+/** How long a result that isn't retained stays available to waiting calls. */
 const SHARED_FOR_MS = 60_000;
 
-/** A success that is kept for 0 ms leaves the task idle, so that the next call runs again. */
+/** A success retained for 0 ms leaves the task idle, so the next call runs again. */
 export function recordEnding(step: Step, task: TaskState, ending: Ending, endedAt: number): void {
   const { state, fence, round, result, resultTypes, remembered, error } = ending;
   Object.assign(task, { state, latest: { fence, round }, endedAt, result, resultTypes, remembered, error });
   task.attempts = Math.max(task.attempts, 1);
-  // An attempt whose start was lost has the number of the one before it, but not its result.
+  // An attempt whose start request was lost reuses the previous attempt's number, but not its result.
   task.sharedAttempt = 0;
   const isShared = ending.keepForMs === 0;
   if (isShared)
@@ -84,7 +84,9 @@ export function recordEnding(step: Step, task: TaskState, ending: Ending, endedA
 
 type EndedRun = FinishAsk & Ending & { readonly endedAt: number; readonly countsFor: number };
 
-/** A repetition records the end again if the job was removed since. In Redis, that looks like a script that was stopped. */
+/**
+ * A retry records the outcome again if the job has since been removed. In Redis, that looks like an interrupted script.
+ */
 function isMissingInJob(step: Step, { task, state, endedAt, countsFor }: EndedRun): boolean {
   if ("once" in task) return false;
   const job = jobs(step).get(task.job);
@@ -105,7 +107,7 @@ function recordInJob(step: Step, run: EndedRun): void {
   endRun(step, task, runId(run), { state, endedAt, host, metadata, error });
 }
 
-/** The attempt never ran. If its `begin` is still on the way, that will be stale. */
+/** Records that the attempt never ran. If its `begin` is still in flight, it becomes stale. */
 export function withdraw(
   step: Step,
   task: TaskState,
@@ -117,10 +119,10 @@ export function withdraw(
     dropRun(step, ask.task, runId(ask));
     const job = "job" in ask.task ? jobs(step).get(ask.task.job) : undefined;
     if (job?.fence === ask.fence) job.startedAt = null;
-    // If an earlier attempt has run, lockAtLeastForMs still counts.
+    // If an earlier attempt ran, lockAtLeastForMs still applies.
     if (task.attempts === 0 && job?.fence === ask.fence) job.start = undefined;
   } else if (task.state === "running") {
-    // This lease proves that the one before has ended.
+    // This lease proves that the previous one ended.
     endRun(step, ask.task, runId(task.latest), { state: "abandoned", endedAt: step.now });
     task.state = "abandoned";
   }

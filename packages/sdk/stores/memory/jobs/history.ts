@@ -3,10 +3,10 @@ import type { BeginAsk, RunRecord, Task } from "../../../runs/commands/task-comm
 import { openTable, type Step } from "../database/database.ts";
 import type { Table } from "../database/table.ts";
 
-// The runs of a job, and its skipped deliveries. A key of `once` has no history, so these functions ignore it.
+// A job's runs and skipped deliveries. These functions ignore `once` keys, which have no history.
 
 export interface History {
-  /** By the time of their start, newest first. */
+  /** Sorted by start time, newest first. */
   runs: RunRecord[];
   keptUntil: number;
 }
@@ -15,7 +15,7 @@ export function histories(step: Step): Table<History> {
   return openTable(step, "histories");
 }
 
-/** Adds a line for a delivery, unless a repetition has added it. */
+/** Adds an entry for a delivery, ignoring duplicates. */
 export function addRun(
   step: Step,
   { task, scheduledAt, host, metadata }: BeginAsk,
@@ -29,15 +29,15 @@ export function addRun(
   if (history.runs.some(({ id }) => id === line.id)) return;
 
   history.runs.unshift({ ...task, ...line, scheduledAt, host, metadata: copyJson(metadata), error: null });
-  // A repetition may add its run after later ones, if the job was removed in between.
+  // A retry can add its run after newer ones if the job was removed in between.
   history.runs.sort((a, b) => b.startedAt - a.startedAt);
   if (history.runs.length <= TASK_LIMITS.runs.max) return;
-  // The latest run that started stays, since it shows the state of the job.
+  // Keep the most recently started run, because it shows the job's state.
   const isOldestKept = history.runs.find(hasStarted) === history.runs.at(-1);
   history.runs.splice(isOldestKept ? -2 : -1, 1);
 }
 
-/** Records how a run has ended, unless that has been done. */
+/** Records a run's outcome, unless it's already recorded. */
 export function endRun(step: Step, task: Task, id: string, ending: Partial<RunRecord>): void {
   const history = "job" in task && histories(step).get(task.job);
   if (history)
@@ -55,7 +55,7 @@ export function hasStarted({ state }: RunRecord): boolean {
   return state !== "skipped";
 }
 
-/** Counts the occurrences that had to give way to another one since the latest start. */
+/** Counts the occurrences skipped in favor of another since the last run started. */
 export function countRefusedOccurrences(step: Step, job: string): number {
   const refused = new Set<string>();
   for (const run of histories(step).get(job)?.runs ?? []) {
@@ -65,7 +65,7 @@ export function countRefusedOccurrences(step: Step, job: string): number {
   return refused.size;
 }
 
-/** A database keeps a copy: a caller that changes its object afterwards changes nothing here. */
+/** Copies the value, like a real database, so a caller's later mutations don't affect it. */
 export function copyJson<T>(json: T): T {
   return JSON.parse(JSON.stringify(json)) as T;
 }

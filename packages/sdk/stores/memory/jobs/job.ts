@@ -3,21 +3,21 @@ import type { BeginAsk } from "../../../runs/commands/task-commands.ts";
 import { openTable, type Step } from "../database/database.ts";
 import type { Table } from "../database/table.ts";
 
-/** What the occurrences of a job share. */
+/** State shared by a job's occurrences. */
 export interface Job {
-  /** That of its latest run with a schedule. */
+  /** Taken from the latest run that had a schedule. */
   schedule: Schedule | undefined;
   /** The latest scheduled time that was started. */
   latestAt: number | null;
-  /** The fencing token of the latest run under the job's lock. It proves that the leases before it have ended. */
+  /** The fencing token of the latest run under the job's lock. It proves that earlier leases have ended. */
   fence: number;
   /** When that run started; `null` if it was withdrawn. */
   startedAt: number | null;
-  /** `lockAtLeastForMs`: for a while only one occurrence may start, and only one new occurrence may queue. */
+  /** During `lockAtLeastForMs`, only one occurrence may start, and only one new occurrence may queue. */
   start: Reservation | undefined;
   arrival: Reservation | undefined;
   lastSucceededAt: number | null;
-  /** The latest time that a success counts for. */
+  /** The latest `countsFor` time of any successful run. */
   succeededUntil: number | null;
   lastFailedAt: number | null;
   lastError: string | null;
@@ -29,7 +29,7 @@ export interface Schedule {
   readonly timeZone: string | null;
   readonly missedAfterMs: number | null;
   readonly since: number;
-  /** It counts until then, unless a run uses it again. */
+  /** When the schedule expires, unless another run uses it. */
   readonly until: number;
 }
 
@@ -38,14 +38,14 @@ export interface Reservation {
   readonly until: number;
 }
 
-/** A job with a schedule outlives its history, so that a run after a long pause finds the times that were missed. */
+/** A scheduled job outlives its history so that a run after a long gap can detect missed runs. */
 const SCHEDULED_KEEP_MS = 400 * 86_400_000;
 
 export function jobs(step: Step): Table<Job> {
   return openTable(step, "jobs");
 }
 
-/** Returns the job, which is new if it is unknown, and keeps it for at least `keepMs`. */
+/** Gets or creates the job, and retains it for at least `keepMs`. */
 export function keepJob(step: Step, name: string, keepMs: number): Job {
   const job = jobs(step).get(name) ?? newJob();
   job.keptUntil = Math.max(job.keptUntil, step.now + keepMs);
@@ -53,18 +53,21 @@ export function keepJob(step: Step, name: string, keepMs: number): Job {
   return job;
 }
 
-/** The scheduled time as a job takes it. One from a machine with a wrong date would hide every missed run until then. */
+/**
+ * Caps the scheduled time. Otherwise, a future time from a machine with the wrong date would hide all missed runs until
+ * then.
+ */
 export function credibleTime({ now }: Step, { scheduledAt }: BeginAsk): number | null {
   return scheduledAt === null ? null : Math.min(scheduledAt, now + MAX_EARLY_MS);
 }
 
-/** Notes in a job that one of its occurrences has started. `keepMs`: how long its history is kept. */
+/** Records that one of the job's occurrences started. `keepMs` is the history retention period. */
 export function noteStart(step: Step, name: string, ask: BeginAsk, startedAt: number, keepMs: number): void {
   const { schedule: expression, timeZone } = ask;
   const scheduledAt = credibleTime(step, ask);
   const job = keepJob(step, name, expression === null ? keepMs : Math.max(keepMs, SCHEDULED_KEEP_MS));
   if (expression !== null) {
-    // The first run may start before its time.
+    // The first run may start early.
     const since =
       job.schedule && !hasNewSchedule(job, ask) ? job.schedule.since : Math.max(step.now, scheduledAt ?? 0);
     const missedAfterMs = ask.missedAfterMs ?? job.schedule?.missedAfterMs ?? null;
@@ -77,7 +80,7 @@ export function noteStart(step: Step, name: string, ask: BeginAsk, startedAt: nu
   if (scheduledAt !== null) job.latestAt = Math.max(job.latestAt ?? 0, scheduledAt);
 }
 
-/** The latest run under the job's lock is over. If no run has ended since it started, it has crashed. */
+/** Called once the latest run under the job's lock is over. If no run has ended since it started, it crashed. */
 function recordCrash(job: Job): void {
   const succeededAt = job.lastSucceededAt ?? 0;
   const failedAt = job.lastFailedAt ?? 0;
@@ -86,7 +89,9 @@ function recordCrash(job: Job): void {
   if (succeededAt > failedAt) job.lastError = null;
 }
 
-/** The scheduled time that was started before this one. Under another schedule, none of the times since was due. */
+/**
+ * The previously started scheduled time. Null if the schedule changed, because the intervening times were never due.
+ */
 export function findPreviousTime(job: Job | undefined, ask: BeginAsk): number | null {
   if (!job || job.latestAt === null || ask.scheduledAt === null || hasNewSchedule(job, ask)) return null;
   return job.latestAt < ask.scheduledAt ? job.latestAt : null;

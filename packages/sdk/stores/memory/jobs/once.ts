@@ -30,10 +30,10 @@ import {
   type TaskState,
 } from "./task.ts";
 
-// `once` begins with the grant of its lock, and finishes with the release. Calls that wait do not queue: all are
-// notified when an attempt ends, and read its result.
+// `once` starts an attempt when acquiring its lock and finishes it when releasing. Waiting calls don't queue. They're
+// all notified when an attempt ends, and then read its result.
 
-/** Answers from what is known of the key if it can. Otherwise it tries to take the lock, and starts an attempt. */
+/** Responds from the key's stored state if possible. Otherwise, tries to acquire the lock and start an attempt. */
 export function acquireAndBegin(
   step: Step,
   ask: OnceBeginAsk,
@@ -42,7 +42,7 @@ export function acquireAndBegin(
   maxWaiters: number,
 ): AcquiredWith<OnceBeginReply> {
   const task = findTask(step, ask.task) ?? newTask(ask.task);
-  // A repetition may hold the lock, which only an acquire tells it.
+  // A retry may already hold the lock, and can only find out by acquiring.
   const answer = isRunningFor(task, ask) ? undefined : findAnswer(task, ask);
   if (answer) return { lock: "skipped", work: answer };
 
@@ -57,7 +57,7 @@ function findAnswer(task: TaskState, ask: OnceBeginAsk): OnceBeginReply | undefi
   const succeeded = { state: "succeeded", result, remembered, ...(resultTypes && { resultTypes }) } as const;
   if (hasOtherFingerprint(task, ask.fingerprint)) return { state: "mismatch" };
   if (task.state === "succeeded") return succeeded;
-  // The rest is only for calls that have waited. Another call may have been quicker, and have begun the next attempt.
+  // The rest only applies to calls that waited. A faster call may have already started the next attempt.
   if (ask.awaitedAttempt === 0 || endedAttempt(task) < ask.awaitedAttempt) return undefined;
   if (hasSharedResult(task))
     return fingerprintsDiffer(task.fingerprint, ask.fingerprint) ? undefined : succeeded;
@@ -67,12 +67,12 @@ function findAnswer(task: TaskState, ask: OnceBeginAsk): OnceBeginReply | undefi
 function begin(step: Step, task: TaskState, ask: OnceBeginAsk, fence: number): OnceBeginReply {
   const attempt = { ...ask, fence, round: 1, lock: "task" } as const;
   if (isRunningFor(task, ask)) {
-    // The reply to an earlier request was lost, so the function has not run. This start replaces that one.
+    // An earlier reply was lost, so the function never ran. This start replaces the earlier one.
     discountAttempt(task);
   } else if (compareAttempts(attempt, task.latest) <= 0) {
     return { state: "stale" };
   } else if (task.state === "running") {
-    // The previous attempt has crashed, and has no error to share.
+    // The previous attempt crashed, so there's no error to share.
     task.state = "abandoned";
     task.error = null;
   }
@@ -89,7 +89,7 @@ export function finishAndRelease(
 ): ReleasedWith<FinishReply["state"]> {
   const task = findTask(step, ask.task) ?? newTask(ask.task);
   const ending = { ...ask, fence: lease.fence, round: 1 };
-  // Attempts start only under this lock, so none has started since if it is still held.
+  // Attempts only start under this lock, so if it's still held, no later attempt has started.
   const lock = findLock(step, lease.name);
   const isHeld = lock !== undefined && findOwnLease(lock, lease)?.fence === lease.fence;
   const verdict = isHeld ? "new" : judgeEnding(task, ending);
@@ -102,7 +102,7 @@ export function finishAndRelease(
   return { wasHeld, work: verdict === "stale" ? "stale" : "recorded" };
 }
 
-/** Cancels the attempt that a call without a reply may have begun. */
+/** Cancels any attempt started by a call that got no reply. */
 export function withdrawStart(step: Step, call: OnceCallId): void {
   const task = findTask(step, call.task);
   if (task && isRunningFor(task, call)) discountAttempt(task);

@@ -45,7 +45,7 @@ function describeOnce(task: TaskState, withResult: boolean): OnceDetails {
   };
 }
 
-/** A job with its latest runs. The latest run that started and the latest that ended follow, if they are older. */
+/** Returns a job and its latest runs, appending the most recently started and ended runs if they're older. */
 export function readHistory(step: Step, name: string, limit: number, hasEnded: HasEnded): JobHistory {
   const job = jobs(step).get(name);
   const schedule = job?.schedule && step.now < job.schedule.until ? job.schedule : undefined;
@@ -69,7 +69,7 @@ export function readHistory(step: Step, name: string, limit: number, hasEnded: H
   };
 }
 
-/** A run that has recorded no end may be over, or may have been withdrawn after its task was forgotten. */
+/** A run with no recorded outcome may be over, or may have been withdrawn after its task was deleted. */
 function withTrueState(step: Step, run: RunRecord, hasEnded: HasEnded): RunRecord[] {
   if (run.state !== "running") return [run];
   const task = findTask(step, run);
@@ -80,7 +80,7 @@ function withTrueState(step: Step, run: RunRecord, hasEnded: HasEnded): RunRecor
 
 const JOBS_PER_PAGE = 50;
 
-/** A page of the jobs with a prefix that have something to show. */
+/** Returns a page of jobs that match the prefix and have a schedule or runs. */
 export function readJobs(
   step: Step,
   { prefix, cursor, limit }: Parameters<CronCommands["jobs"]>[0],

@@ -5,9 +5,9 @@ import { addRun, countRefusedOccurrences } from "./history.ts";
 import type { Job, Reservation } from "./job.ts";
 import type { TaskState } from "./task.ts";
 
-// The answers of `begin` that start nothing. One that ends its call is listed in the job's history.
+// Replies from `begin` that don't start an attempt. Those that end the call are recorded in the job's history.
 
-/** A request, and what it is about. A key of `once` has no job. */
+/** A request with its task and job. `once` keys have no job. */
 export interface Delivery {
   readonly step: Step;
   readonly ask: StoreBeginAsk;
@@ -55,7 +55,7 @@ export function refuseAsBusy(delivery: Delivery): BeginReply {
   return { state: "busy", now: step.now, retryAfterMs: ask.lockAtMostForMs + turnsAheadMs(delivery) };
 }
 
-/** Schedulers deliver again only a few times, so occurrences that were refused together must not return together. */
+/** Staggers the retries of occurrences rejected together, because schedulers only redeliver a few times. */
 function turnsAheadMs({ step, ask }: Delivery): number {
   const refused = "job" in ask.task ? countRefusedOccurrences(step, ask.task.job) : 0;
   return Math.max(refused - 1, 0) * ask.lockAtMostForMs;

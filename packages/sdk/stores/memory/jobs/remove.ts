@@ -2,7 +2,7 @@ import type { Step } from "../database/database.ts";
 import { histories } from "./history.ts";
 import { jobs } from "./job.ts";
 
-/** Deletes a job and its history. Its tasks stay, so that no occurrence runs twice. */
+/** Deletes a job and its history, but keeps its tasks so no occurrence runs twice. */
 export function removeJob(step: Step, name: string): boolean {
   const tables = [jobs(step), histories(step)];
   const wasKnown = tables.some((table) => table.get(name) !== undefined);

@@ -4,7 +4,7 @@ import { endRun } from "./history.ts";
 import type { HasEnded } from "./running.ts";
 import { findTask, runId } from "./task.ts";
 
-/** Lets a task run again with all its attempts. */
+/** Lets a task run again and resets its attempt count. */
 export function reopen(step: Step, id: Task, force: boolean, hasEnded: HasEnded): Reopened {
   const task = findTask(step, id);
   if (!task) return "unknown";
@@ -13,7 +13,7 @@ export function reopen(step: Step, id: Task, force: boolean, hasEnded: HasEnded)
     if (!hasEnded(task)) return "running";
     endRun(step, id, runId(task.latest), { state: "abandoned", endedAt: step.now });
   }
-  // With a later round, a repeated report of that success is stale. Any other attempt may still report one.
+  // Incrementing the round makes duplicate reports of this success stale. Any other attempt can still report success.
   if (task.state === "succeeded") task.latest = { ...task.latest, round: task.latest.round + 1 };
   task.wasInterrupted ||= task.state === "running" || task.state === "abandoned";
   Object.assign(task, { state: "idle", attempts: 0, result: null });
@@ -22,15 +22,15 @@ export function reopen(step: Step, id: Task, force: boolean, hasEnded: HasEnded)
 
 const MAX_FORGETTING_CALLS = 16;
 
-/** Forgets a key of `once`. Returns false if it is running, or has another result than the one that is meant. */
+/** Clears a `once` key. Returns false if it's running or its result doesn't match `fence`. */
 export function forget(step: Step, { once, id, fence }: ForgetAsk): boolean {
   const task = findTask(step, { once });
-  // A repeated request must not forget a later result.
+  // A retry must not delete a later result.
   if (!task || task.state === "idle" || task.forgottenBy.includes(id)) return true;
   if (task.state === "running" && step.now < task.deadline) return false;
   if (fence !== undefined && task.latest.fence !== fence) return false;
   task.forgottenBy = [id, ...task.forgottenBy].slice(0, MAX_FORGETTING_CALLS);
-  // With a later round, delayed requests of the forgotten attempt are stale.
+  // Incrementing the round makes the cleared attempt's delayed requests stale.
   task.latest = { ...task.latest, round: task.latest.round + 1 };
   Object.assign(task, { state: "idle", attempts: 0, wasInterrupted: false, fingerprint: "" });
   Object.assign(task, { result: null, resultTypes: undefined, error: null });

@@ -2,10 +2,11 @@ import { chooseLockName } from "../../../runs/commands/keys.ts";
 import type { Step } from "../database/database.ts";
 import { runId, type TaskState } from "./task.ts";
 
-// A killed process records no end. Only its lock shows that its attempt is over, and that lock may be in another store.
-// So a command that meets running attempts names them. Its caller inspects their locks, and asks again if one is lost.
+// A killed process records no outcome. Only its lock, which may be in another store, shows that the attempt is over.
+// Commands therefore list the running attempts they encounter. The caller inspects their locks and resends the command
+// if any were lost.
 
-/** Whether an attempt that is recorded as running is over. */
+/** Whether an attempt recorded as running is actually over. */
 export type HasEnded = (task: TaskState) => boolean;
 
 export interface RunningAttempt {
@@ -17,11 +18,11 @@ export interface RunningAttempt {
 
 export interface Reading<Answer> {
   readonly answer: Answer;
-  /** The attempts that the answer takes for running. */
+  /** The attempts that `answer` assumes are running. */
   readonly running: readonly RunningAttempt[];
 }
 
-/** `lost`: the ids of the attempts that are known to have lost their lease. */
+/** `lost` lists the IDs of attempts known to have lost their lease. */
 export function readRunning<Answer>(
   { now }: Step,
   lost: readonly string[],

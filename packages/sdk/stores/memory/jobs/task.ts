@@ -3,12 +3,12 @@ import type { BeginAsk, Task, TaskLock } from "../../../runs/commands/task-comma
 import { openTable, type Step } from "../database/database.ts";
 import type { Table } from "../database/table.ts";
 
-// A task is an occurrence of a job, or a key of `once`. Its attempts run one at a time under an ordinary lock, and its
-// state says whether another one is needed.
+// A task is a job occurrence or a `once` key. Its attempts run one at a time under an ordinary lock, and its state
+// determines whether another is needed.
 //
-// Read on in this order: begin.ts, finish.ts, carried.ts, once.ts, job.ts.
+// Suggested reading order: begin.ts, finish.ts, carried.ts, once.ts, job.ts.
 
-/** Identifies an attempt: the fencing token of its lease, and its number under that lease. Both only increase. */
+/** Identifies an attempt by its fencing token and its number within that lease. Both only increase. */
 export interface AttemptId {
   readonly fence: number;
   readonly round: number;
@@ -16,31 +16,33 @@ export interface AttemptId {
 
 export interface TaskState {
   readonly id: Task;
-  /** `idle`: no attempt counts. There was none, it was withdrawn, the task was reopened or forgotten, or its result is not kept. */
+  /**
+   * `idle` means no attempt counts: there was none, it was withdrawn, the task was reopened or forgotten, or its result
+   * isn't retained.
+   */
   state: "running" | "succeeded" | "failed" | "abandoned" | "idle";
   attempts: number;
-  /** The latest attempt. Requests of earlier ones are stale. */
+  /** The latest attempt. Requests from earlier attempts are stale. */
   latest: AttemptId;
-  /** The call that began it with the grant of its lock. */
+  /** The call that started the latest attempt while acquiring its lock. */
   begunBy: string | undefined;
-  /** For a job: the latest calls that have begun an attempt in that way, or have given up, newest first. */
+  /** Jobs only: recent calls that started an attempt that way or gave up, newest first. */
   calls?: readonly string[];
-  /** For `once`: the latest calls that have forgotten the key, newest first. */
+  /** `once` only: recent calls that cleared the key, newest first. */
   forgottenBy: readonly string[];
-  /** For `once`: the latest attempt whose result is not kept, and only goes to the calls that waited for it; or 0. */
+  /** `once` only: the latest attempt whose result is shared with waiting calls but not retained, or 0. */
   sharedAttempt: number;
   lock: TaskLock;
   startedAt: number | null;
   endedAt: number | null;
-  /** When the latest attempt must have ended. */
   deadline: number;
-  /** The scheduled time of the job that was started before this task; `undefined` until this one starts. */
+  /** The job's scheduled time that was started before this task, or `undefined` until this task starts. */
   previousAt: number | null | undefined;
-  /** For a job: the scheduled time, or else when the latest attempt started. */
+  /** Jobs only: the scheduled time, falling back to the latest attempt's start time. */
   countsFor: number | null;
-  /** For a job: the longest `keepForMs` of its attempts. A start by hand may not know the job's. */
+  /** Jobs only: the longest `keepForMs` of any attempt. A manual run may not know the job's setting. */
   longestKeepMs: number;
-  /** Whether an attempt before the latest one was cut off, so that its effects are unknown. */
+  /** Whether an earlier attempt was interrupted, leaving its effects unknown. */
   wasInterrupted: boolean;
   fingerprint: string;
   result: string | null;
@@ -50,7 +52,7 @@ export interface TaskState {
   keptUntil: number;
 }
 
-/** A task outlives the latest possible end of its attempt by this long. */
+/** How long a task outlives its attempt's deadline. */
 const SPARE_MS = 60_000;
 
 export function findTask(step: Step, id: Task): TaskState | undefined {
@@ -62,7 +64,7 @@ export function saveTask(step: Step, task: TaskState, keepMs: number): void {
   tasks(step).set(taskKey(task.id), task);
 }
 
-/** Keeps a task for at least `keepMs`. Nothing has run, so its `longestKeepMs` does not start again. */
+/** Retains a task for at least `keepMs`. Nothing ran, so the `longestKeepMs` period doesn't restart. */
 export function keepTask(step: Step, task: TaskState, keepMs: number): void {
   task.keptUntil = Math.max(task.keptUntil, step.now + keepMs);
   tasks(step).set(taskKey(task.id), task);
@@ -81,14 +83,14 @@ export function parseTaskKey(key: string): Task {
   return occurrence === undefined ? { once: name } : { job: name, occurrence };
 }
 
-/** A key of `once` forgets its fingerprint when every attempt has ended with an error of its own. */
+/** A `once` key's fingerprint no longer applies if every attempt failed with its own error. */
 export function hasOtherFingerprint(task: TaskState, fingerprint: string): boolean {
   const isFree =
     "once" in task.id && (task.state === "failed" || task.state === "idle") && !task.wasInterrupted;
   return !isFree && fingerprintsDiffer(task.fingerprint, fingerprint);
 }
 
-/** The number of the latest attempt that has ended. The task's result and error are that attempt's. */
+/** The number of the last attempt that ended, which produced the task's result and error. */
 export function endedAttempt({ state, attempts }: TaskState): number {
   return state === "running" ? attempts - 1 : attempts;
 }
@@ -102,7 +104,7 @@ export function startAttempt(
   ask: Pick<BeginAsk, "fence" | "round" | "lock" | "lockAtMostForMs" | "fingerprint">,
   now: number,
 ): void {
-  // A shared result lasts through one more attempt, and must not pass for the result of another request.
+  // A shared result survives one more attempt, but must not be mistaken for a different request's result.
   if (!hasSharedResult(task) || task.fingerprint !== ask.fingerprint) task.sharedAttempt = 0;
   task.wasInterrupted ||= task.state === "abandoned";
   task.state = "running";
@@ -112,7 +114,7 @@ export function startAttempt(
   task.lock = ask.lock;
   task.startedAt = now;
   task.deadline = now + ask.lockAtMostForMs;
-  // A start by hand names no trigger, and the occurrence stays that of the trigger that took it.
+  // A manual run doesn't identify a trigger, so the occurrence stays with the trigger that claimed it.
   if ("once" in task.id || ask.fingerprint !== "") task.fingerprint = ask.fingerprint;
 }
 
@@ -120,13 +122,13 @@ export function isRunningFor(task: TaskState, { id }: Pick<BeginAsk, "id">): boo
   return task.state === "running" && task.begunBy === id;
 }
 
-/** The latest attempt never ran, so it does not count. The task keeps its id, so that its delayed requests are stale. */
+/** Stops counting the latest attempt, which never ran. Keeps the attempt's ID so its delayed requests are stale. */
 export function discountAttempt(task: TaskState): void {
   task.attempts--;
   task.state = task.attempts > 0 ? "failed" : "idle";
 }
 
-/** How long a task is kept while an attempt may still run. */
+/** How long to retain a task whose attempt may still be running. */
 export function runningKeepMs(ask: { readonly keepForMs: number; readonly lockAtMostForMs: number }): number {
   return Math.max(ask.keepForMs, ask.lockAtMostForMs + SPARE_MS);
 }
@@ -136,7 +138,7 @@ export function compareAttempts(one: AttemptId, other: AttemptId): number {
   return one.fence - other.fence || one.round - other.round;
 }
 
-/** The id of an attempt in the history of its job. */
+/** An attempt's ID in the job history. */
 export function runId({ fence, round }: AttemptId): string {
   return `${fence}.${round}`;
 }

@@ -7,8 +7,8 @@ import { hasEnded, openLock, readLock } from "./lock.ts";
 import { advance } from "./queue.ts";
 
 /**
- * Takes several mutexes if all are free; otherwise none, and it never queues. All get the same fencing token, so the next
- * grant of any of them has a greater one.
+ * Acquires all the mutexes if they're all free, and none otherwise. Never queues. They share one fencing token, so the
+ * next acquisition of any of them gets a higher token.
  */
 export function acquireAll(
   step: Step,
@@ -27,7 +27,7 @@ export function acquireAll(
     const holder = findHolder(lock, claim.attempt);
     if (!holder && !hasRoom(lock, 1, 1, now))
       return { status: "held", blocked: index, ...describeBusy(lock, now), serverNow: now };
-    // A repetition, perhaps by another process, continues the lease with its first owner.
+    // A retry, possibly from another process, keeps the lease's original owner.
     owner = holder?.owner ?? owner;
     fence = Math.max(fence, holder?.fence ?? nextFence(lock, now));
   }

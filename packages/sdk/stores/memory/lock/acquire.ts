@@ -7,13 +7,13 @@ import { type Holder, hasEnded, type Lock, openLock, type Request } from "./lock
 import { advance, findWaiter, joinQueue, leaveQueue, listQueue } from "./queue.ts";
 
 /**
- * The one request of an attempt: it takes a free lock, joins the queue of a busy one, polls, and confirms a reservation.
- * Whenever it answers `granted`, the lease lasts for at least the whole `ttlMs` from now.
+ * Handles every stage of an attempt: acquiring a free lock, queuing for a held one, polling, and confirming a
+ * reservation. After a `granted` reply, the lease lasts at least `ttlMs` from now.
  */
 export function acquire(step: Step, request: Request, mode: AcquireMode, maxWaiters: number): AcquireReply {
   const lock = openLock(step, request.target);
   const caller = () => findWaiter(lock, request.claim.attempt);
-  // Serve no waiter before a steal, which would evict it.
+  // Don't serve waiters before a steal, which would evict them.
   if (mode === "barge-steal") expireLeases(lock, step.now);
   else advance(step, lock, caller());
   const reply = decide(lock, request, mode, maxWaiters, step.now);
@@ -33,7 +33,7 @@ function decide(
   if (holder) return confirm(holder, request, now);
   if (hasEnded(lock, claim.attempt, now)) return { status: "ended" };
 
-  // Each caller is limited by the capacity that it passes, and by the latest resize.
+  // Each caller is limited by both the capacity it passes and the latest resize.
   const capacity = lock.isResized ? Math.min(target.capacity, lock.capacity) : target.capacity;
   if (target.weight > capacity) throw kindMismatch(target.name, lock);
 
@@ -53,7 +53,7 @@ function decide(
   waiter.askedAt = now;
   waiter.isSkipped = false;
   const position = listQueue(lock).indexOf(waiter) + 1;
-  // A skipped waiter that has returned to the front may fit where the waiter behind it does not.
+  // A skipped waiter that's back at the front may fit even when the next waiter doesn't.
   if (position === 1 && hasRoom(lock, target.weight, waiter.capacity, now)) return take(lock, request, now);
   return busy("queued", lock, position, now);
 }
@@ -63,9 +63,9 @@ function take(lock: Lock, request: Request, now: number): AcquireReply {
   return granted(grant(lock, request, request.terms.ttlMs, now), now);
 }
 
-/** The attempt holds the lock already: by a reservation, or because this request is a repetition. */
+/** Handles an attempt that already holds the lock, through a reservation or because this is a retry. */
 function confirm(holder: Holder, { target, terms }: Request, now: number): AcquireReply {
-  // A lease that was downgraded is no longer what its attempt asked for.
+  // A downgraded lease no longer matches what the attempt requested.
   if (holder.weight < target.weight) return { status: "ended" };
   prolong(holder, terms.ttlMs, now);
   return granted(holder, now);

@@ -2,13 +2,11 @@ import type { Busy } from "../../../core/commands/replies.ts";
 import type { Claim } from "../../../core/commands/target.ts";
 import { type Holder, type Lock, type Request, remember } from "./lock.ts";
 
-// How leases begin and end.
-
 export function findHolder(lock: Lock, attempt: string): Holder | undefined {
   return lock.holders.find((holder) => holder.attempt === attempt);
 }
 
-/** The lease of an attempt, if the caller has proven that it is the owner. */
+/** Returns an attempt's lease if the owner token matches. */
 export function findOwnLease(lock: Lock, { attempt, owner }: Claim): Holder | undefined {
   const holder = findHolder(lock, attempt);
   return holder?.owner === owner ? holder : undefined;
@@ -22,12 +20,12 @@ export function hasRoom(lock: Lock, weight: number, capacity: number, now: numbe
   return lock.closedUntil <= now && usedWeight(lock) + weight <= capacity;
 }
 
-/** A fencing token is at least the time in microseconds, so tokens still increase after a name was forgotten. */
+/** Fencing tokens are at least the current time in microseconds, so they keep increasing after a lock is deleted. */
 export function nextFence(lock: Lock, now: number): number {
   return Math.max(lock.fence + 1, now * 1000);
 }
 
-/** Gives a lease a token that is at least `fence`. All later grants get a greater one. */
+/** Raises a lease's token to at least `fence`. Later acquisitions get a higher token. */
 export function raiseFence(lock: Lock, holder: Holder, fence: number): void {
   holder.fence = Math.max(holder.fence, fence);
   lock.fence = Math.max(lock.fence, fence);
@@ -52,7 +50,7 @@ export function grant(lock: Lock, { target, claim, terms }: Request, leaseMs: nu
   return holder;
 }
 
-/** Makes a lease last for `ttlMs` from now. It never shortens one, so a repeated or late request does no harm. */
+/** Extends a lease to `ttlMs` from now. Never shortens it, so duplicate or delayed requests are harmless. */
 export function prolong(holder: Holder, ttlMs: number, now: number): void {
   holder.expiresAt = Math.max(holder.expiresAt, now + ttlMs);
   holder.isReserved = false;
@@ -64,7 +62,7 @@ export function endLease(lock: Lock, holder: Holder, outcome: "released" | "brok
   remember(lock, holder.attempt, outcome);
 }
 
-/** Ends the leases whose time is over, and returns them. One with a lock-delay leaves the name closed for that long. */
+/** Removes and returns expired leases. The lock stays unavailable for the duration of any lock delay. */
 export function expireLeases(lock: Lock, now: number): Holder[] {
   const expired = lock.holders.filter(({ expiresAt }) => expiresAt <= now);
   for (const holder of expired) {
@@ -75,18 +73,17 @@ export function expireLeases(lock: Lock, now: number): Holder[] {
   return expired;
 }
 
-/** The holders in the order in which their leases end. */
 export function byExpiry(holders: readonly Holder[]): Holder[] {
   return [...holders].sort((a, b) => a.expiresAt - b.expiresAt || a.fence - b.fence);
 }
 
-/** When there may be more room without a release: the name opens again, or the next lease expires. */
+/** When capacity may free up without a release: when the lock delay ends or the next lease expires. */
 export function freeAt(lock: Lock, now: number): number {
   if (lock.closedUntil > now) return lock.closedUntil;
   return byExpiry(lock.holders)[0]?.expiresAt ?? now;
 }
 
-/** What a caller learns about a lock that it cannot have. */
+/** Details for a caller that couldn't acquire the lock. */
 export function describeBusy(lock: Lock, now: number): Busy {
   const grantedAt = Math.floor(lock.fence / 1000);
   return { freeInMs: freeAt(lock, now) - now, heldForMs: Math.max(now - grantedAt, 0) };

@@ -9,7 +9,7 @@ import { byExpiry, usedWeight } from "./holders.ts";
 import { findLock, type Holder, readLock, type Waiter } from "./lock.ts";
 import { advance, hasTimedOut, isAbsent, listQueue } from "./queue.ts";
 
-/** The state of a lock, with up to `limit` holders and as many waiters. */
+/** Returns a lock's state, with up to `limit` holders and `limit` waiters. */
 export function inspect(step: Step, name: string, limit: number): InspectReply {
   const lock = readLock(step, name);
   advance(step, lock);
@@ -44,7 +44,7 @@ function describeWaiter(step: Step, waiter: Waiter): WaiterReply {
   };
 }
 
-/** A line for a list of locks, or `undefined` if the name is none. It hides expired leases, but changes nothing. */
+/** Returns a list entry, or `undefined` if the name isn't a lock. Hides expired leases without modifying anything. */
 export function summarize(step: Step, name: string): ListedLock | undefined {
   const lock = findLock(step, name);
   if (!lock || lock.kind === "unused") return undefined;
@@ -70,7 +70,7 @@ export function summarize(step: Step, name: string): ListedLock | undefined {
   };
 }
 
-/** An attempt is a secret, so only its SHA-1 is shown. `crypto.subtle` would answer late under fake timers. */
+/** Attempt IDs are secret, so only their SHA-1 is shown. `crypto.subtle` would resolve too late under fake timers. */
 export function hashAttempt(attempt: string): string {
   return bytesToHex(sha1(utf8ToBytes(attempt)));
 }

@@ -7,16 +7,16 @@ import { endLease, expireLeases, findOwnLease, hasRoom, nextFence, prolong, rais
 import { findLock, type Holder, KEEP_MS, type Lock, openLock, readLock } from "./lock.ts";
 import { advance, leaveQueue } from "./queue.ts";
 
-// What an attempt can do after its `acquire`. Each command may arrive twice, or late.
+// Commands that follow `acquire`. Each may arrive twice or late.
 
 export interface Extension extends Claim {
   readonly name: string;
   readonly ttlMs: number;
-  /** Names that were taken one by one get the token of their common lease this way. */
+  /** Gives locks that were acquired one at a time their combined lease's fencing token. */
   readonly minFence?: number | undefined;
 }
 
-/** Returns the remaining milliseconds of the lease; 0 if it is not held. */
+/** Returns the lease's remaining milliseconds, or 0 if it isn't held. */
 export function extend(step: Step, { name, ttlMs, minFence, ...claim }: Extension): number {
   const lock = findLock(step, name);
   if (!lock) return 0;
@@ -31,8 +31,8 @@ export function extend(step: Step, { name, ttlMs, minFence, ...claim }: Extensio
 }
 
 /**
- * Returns whether this request, or an earlier try of it, released the lease. A lease whose expiry no command has noticed
- * is released like any other: nobody else has had the lock, and its holder has stopped, so it needs no lock-delay.
+ * Returns whether this request or an earlier try released the lease. An expired lease that no command has noticed yet
+ * is released normally. It needs no lock delay, because nobody else has held the lock and its holder has stopped.
  */
 export function release(step: Step, name: string, claim: Claim): boolean {
   const lock = findLock(step, name);
@@ -44,10 +44,10 @@ export function release(step: Step, name: string, claim: Claim): boolean {
   return isReleased;
 }
 
-/** Undoes an attempt that gave up: releases its lease, leaves the queue, and refuses its requests that arrive late. */
+/** Undoes an attempt that gave up: releases its lease, dequeues it, and rejects its delayed requests. */
 export function cancel(step: Step, target: Target, claim: Claim): void {
   if (names(step).get(target.name)?.kind === "latch") return;
-  // An unknown name gets a lock, to remember the cancellation.
+  // Create the lock if needed, to record the cancellation.
   const known = findLock(step, target.name);
   const lock = known && known.kind !== "unused" ? known : openLock(step, target);
   const holder = findOwnLease(lock, claim);
@@ -59,13 +59,13 @@ export function cancel(step: Step, target: Target, claim: Claim): void {
 }
 
 export interface Conversion {
-  /** The fencing token of the lease before. A conversion gives a new one, so a late repetition converts nothing. */
+  /** The lease's token before conversion. Converting issues a new token, so a delayed retry has no effect. */
   readonly fence: number;
   readonly mode: LeaseMode;
   readonly weight: number;
 }
 
-/** Turns the writer into a reader, or the only reader into the writer. Nobody gets the lock in between. */
+/** Atomically downgrades the writer to a reader, or upgrades the only reader to the writer. */
 export function convert(step: Step, name: string, claim: Claim, conversion: Conversion): ConvertReply {
   const lock = readLock(step, name);
   expireLeases(lock, step.now);

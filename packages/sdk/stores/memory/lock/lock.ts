@@ -3,37 +3,37 @@ import type { LeaseMode } from "../../../core/values.ts";
 import type { Step } from "../database/database.ts";
 import { kindMismatch, names } from "../database/names.ts";
 
-// The state of a lock. All kinds are one state machine: a name has a capacity, each holder takes its weight of it, and
-// the others wait in a queue. A mutex has a capacity of 1, a semaphore its permits, and a writer weighs as much as all
-// readers can. Times are the store's, in milliseconds since the epoch.
+// All lock kinds share one state machine: a lock has a capacity, each holder uses its weight of that capacity, and
+// other callers queue. A mutex has capacity 1, a semaphore's capacity is its permit count, and a writer weighs as much
+// as all possible readers combined. Timestamps are store time, in milliseconds since the epoch.
 //
-// Read on in this order: holders.ts, queue.ts, acquire.ts, leases.ts.
+// Suggested reading order: holders.ts, queue.ts, acquire.ts, leases.ts.
 
 export interface Lock {
-  /** `unused`: nobody has tried to acquire the name yet. */
+  /** `unused` means nobody has tried to acquire the lock yet. */
   kind: LockKind | "unused";
-  /** As its first caller counted, or as it was resized. */
+  /** Set by the first caller or a resize. */
   capacity: number;
   isResized: boolean;
   holders: Holder[];
   /** In order of arrival. */
   waiters: Waiter[];
-  /** The fencing tokens of the latest grant, and of the first since the name was unknown. */
+  /** The latest fencing token, and the first one issued since this state was created. */
   fence: number;
   firstFence: number;
-  /** Nobody is granted the lock before this time: an expired lease had a lock-delay. */
+  /** The lock can't be acquired before this time because an expired lease had a lock delay. */
   closedUntil: number;
-  /** What the latest requests did, oldest first, so that a repetition gets the same answer and changes nothing. */
+  /** Recent request outcomes, oldest first, so retries get the same reply and change nothing. */
   outcomes: Map<string, Outcome>;
-  /** Cancelled attempts, and until when a late request of each is refused. */
+  /** Maps each canceled attempt to the time until which its delayed requests are rejected. */
   cancelled: Map<string, number>;
-  /** When a lease last ended, or somebody cancelled, resized or force-released. */
+  /** The time of the last lease end, cancellation, resize, or force release. */
   usedAt: number;
-  /** After this time the name is forgotten: a minute after its last use, lease or lock-delay. */
+  /** When the lock is deleted: a minute after its last use, lease, or lock delay. */
   readonly keptUntil: number;
 }
 
-/** What an attempt asks for. All its requests ask for the same. */
+/** An attempt's parameters, which are the same in all its requests. */
 export interface Request {
   readonly target: Target;
   readonly claim: Claim;
@@ -45,7 +45,7 @@ export interface Holder extends Claim {
   expiresAt: number;
   weight: number;
   mode: LeaseMode;
-  /** A grant from the queue that its waiter has not confirmed yet. */
+  /** True if the lease was granted from the queue and the waiter hasn't confirmed it yet. */
   isReserved: boolean;
   renewedAt: number | undefined;
   readonly terms: AttemptTerms;
@@ -57,32 +57,32 @@ export interface Waiter extends Request {
   capacity: number;
   /** When its latest request arrived. */
   askedAt: number;
-  /** It seems to be gone. It is not served or counted, but gets its place back if it asks again soon. */
+  /** The waiter appears to be gone. It isn't served or counted, but regains its place if it polls again soon. */
   isSkipped: boolean;
-  /** When the lock may become free, as this waiter was told, so that it polls then. */
+  /** When this waiter will poll, having been told the lock may be free then. */
   pollsAt: number | undefined;
 }
 
 /**
- * How a lease ended: `released` by its holder, or `broken` by expiry, a steal or a force-release. Or what an operator's
- * call did.
+ * How a lease ended (`released` by its holder, or `broken` by expiration, a steal, or a force release), or the result
+ * of an operator's call.
  */
 export type Outcome = "released" | "broken" | "broke-a-lease" | "broke-nothing" | "resized";
 
-/** How long an unused name and a cancelled attempt are remembered. */
+/** How long unused locks and canceled attempts are retained. */
 export const KEEP_MS = 60_000;
 const MAX_OUTCOMES = 16;
 
-/** The lock of a name, or `undefined` if the name is unknown or a latch. */
+/** Returns `undefined` if the name is unknown or belongs to a latch. */
 export function findLock(step: Step, name: string): Lock | undefined {
   const found = names(step).get(name);
   return found?.kind === "latch" ? undefined : (found as Lock | undefined);
 }
 
 /**
- * The lock of a name. That of an unknown name is empty, and is not stored.
+ * Returns the named lock, or an empty, unsaved lock if the name is unknown.
  *
- * @throws HoldfastError `kind-mismatch` if the name is a latch.
+ * @throws HoldfastError `kind-mismatch` if the name belongs to a latch.
  */
 export function readLock(step: Step, name: string): Lock {
   const found = names(step).get(name);
@@ -93,9 +93,9 @@ export function readLock(step: Step, name: string): Lock {
 }
 
 /**
- * The lock that a caller means. The first caller decides the kind of a name.
+ * Gets or creates the target lock. The first caller determines its kind.
  *
- * @throws HoldfastError `kind-mismatch` if the name is in use as something else.
+ * @throws HoldfastError `kind-mismatch` if the name is in use as a different kind.
  */
 export function openLock(step: Step, { name, kind, capacity }: Target): Lock {
   const lock = readLock(step, name);
@@ -112,14 +112,14 @@ export function remember(lock: Lock, attempt: string, outcome: Outcome): void {
   lock.outcomes = new Map([...lock.outcomes, [attempt, outcome] as const].slice(-MAX_OUTCOMES));
 }
 
-/** Whether the attempt must not be granted again: its lease is over, or it was cancelled. */
+/** Whether the attempt must not acquire the lock again, because its lease ended or it was canceled. */
 export function hasEnded(lock: Lock, attempt: string, now: number): boolean {
   return lock.outcomes.has(attempt) || (lock.cancelled.get(attempt) ?? 0) > now;
 }
 
 /**
- * The last fencing token of a forgotten name, if the clock is behind it; otherwise 0. The clock goes back after every test
- * that has advanced fake timers, and tokens must increase all the same.
+ * Returns a deleted lock's last fencing token if the clock is behind it, or 0. The clock moves backward after every
+ * test that advances fake timers, but tokens must keep increasing.
  */
 function fenceAhead(step: Step, name: string): number {
   const fence = step.database.lastFence(step, name);
