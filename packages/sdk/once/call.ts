@@ -12,7 +12,7 @@ import { runOnce } from "./run.ts";
 import { decode } from "./stored-result.ts";
 import type { Wait } from "./wait.ts";
 
-/** One call of `once`: try to start, wait while another call runs, and then run or return what it has left. */
+/** Runs one `once` call: tries to start, waits while another call runs, then runs or returns that call's result. */
 export async function callOnce<T>(
   context: TaskContext,
   plan: OncePlan<T>,
@@ -57,7 +57,7 @@ async function startWhenFree(plan: OncePlan, tryStart: TryStart, wait: Wait): Pr
   let staleLeases = 0;
   for (;;) {
     const start = await tryStart(awaitedAttempt).catch((error: unknown) => {
-      // An outage does not end a wait that has time left. The attempt may have ended, so the next poll comes soon.
+      // Keep waiting through an outage while time remains. The attempt may have ended, so poll again soon.
       if (busy && isOutage(error) && !wait.isOver()) return { ...busy, isRunning: false };
       throw error;
     });

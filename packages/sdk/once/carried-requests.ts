@@ -11,7 +11,7 @@ import type { OnceCommands } from "./commands/once-commands.ts";
 import type { OncePlan } from "./options.ts";
 import type { TryStart } from "./requests.ts";
 
-/** Begins with the grant and finishes with the release: one request each. */
+/** Piggybacks the start on the acquire request and the finish on the release request. */
 export function startWithLock(
   context: TaskContext,
   database: OwnDatabase,

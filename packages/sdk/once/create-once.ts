@@ -20,14 +20,14 @@ import { type ForgetOptions, forget, peek } from "./records.ts";
 import { SEPARATE_REQUESTS_PER_TRY, startSeparately } from "./separate-requests.ts";
 import { createWaits } from "./wait.ts";
 
-/** The options of `createOnce`. */
+/** Options for `createOnce`. */
 export interface CreateOnceOptions extends StoreContextOptions {}
 
-/** Runs a function once for a key, and remembers its result. */
+/** Runs a function once per key and stores its result. */
 export interface Once extends OnceCall {
   /**
-   * With `whenRunning: "skip"`, a call that meets a running one resolves at once, with the outcome `skipped`. All else
-   * is as in a call without that option.
+   * With `whenRunning: "skip"`, resolves immediately with the outcome `skipped` if another call is running. Otherwise
+   * behaves like a regular call.
    */
   <T>(
     key: string,
@@ -35,18 +35,19 @@ export interface Once extends OnceCall {
     options: SkippingOnceOptions<T>,
   ): Promise<OnceOutcome<T> | OnceSkipped>;
   /**
-   * Returns what is known of a key, without running or waiting. One request, and up to two more while a call runs. The
-   * answer may be outdated when it arrives, so only `once` itself decides whether work is done.
+   * Returns a key's state without running or waiting. Takes one request, plus up to two more while a call is running.
+   * The state may be stale on arrival, so only `once` itself decides whether work runs.
    *
-   * @throws HoldfastError `unavailable` if the store does not answer; `refused` if the lock service does not support it.
+   * @throws HoldfastError `unavailable` if the store doesn't respond; `refused` if the lock service doesn't support
+   * `peek`.
    */
   peek<T = unknown>(key: string): Promise<OnceState<T>>;
   /**
-   * Forgets the result and the fingerprint of a key, so that the next call runs again. One request.
+   * Clears a key's result and fingerprint so the next call runs again. Takes one request.
    *
-   * @returns false if a call is running, or has crashed less than `lockAtMostForMs` ago, or if the result is not the one
-   * that `onlyIf` means. Nothing is changed then.
-   * @throws HoldfastError `unavailable` if the store does not answer. The key may have been forgotten.
+   * @returns false, without changing anything, if a call is running or crashed less than `lockAtMostForMs` ago, or if
+   * the result doesn't match `onlyIf`.
+   * @throws HoldfastError `unavailable` if the store doesn't respond. The key may still have been cleared.
    * @example
    * ```ts
    * await once.forget<Token>("token:crm", { onlyIf: (token) => token.access_token === rejected });
@@ -56,7 +57,7 @@ export interface Once extends OnceCall {
 }
 
 /**
- * Creates `once` with a store. Does no I/O.
+ * Creates a `once` function backed by a store. Performs no I/O.
  *
  * @throws HoldfastError `invalid-argument` for invalid options.
  * @example
@@ -69,13 +70,13 @@ export function createOnce(options: CreateOnceOptions = {}): Once & Closable {
   return createOnceFor("createOnce", options);
 }
 
-/** The same for another public function, which messages then name. */
+/** Like `createOnce`, but error messages name the public function `maker`. */
 export function createOnceFor(maker: string, options: CreateOnceOptions): Once & Closable {
   return onceOver(contextWith(maker, options, keyCommands));
 }
 
 /**
- * Same as `createOnce` with any backend, so that commands may use another transport.
+ * Like `createOnce`, but accepts any backend so commands can use another transport.
  *
  * @throws HoldfastError `invalid-argument` for invalid options.
  */

@@ -2,15 +2,14 @@ import { hideSecrets } from "../runs/attempt/hide-secrets.ts";
 import { decodeResult, type StoredResult } from "../runs/results/result.ts";
 import type { Failed } from "./commands/once-commands.ts";
 
-// A failed attempt leaves its error as a text, which every version reads. Its details are in the place of a result,
-// where legacy builds do not look. Other fields of an error are not stored: they often contain the request, with its
-// secrets.
+// A failed attempt stores its error as a string that every version can read. Details go in the result field, where
+// legacy builds don't look. Other error fields aren't stored, because they often contain the request and its secrets.
 
 const FIELDS = ["name", "message", "code", "status", "statusCode"];
 const MAX_FIELD_LENGTH = 4096;
 
 interface Details {
-  /** Set if the function has returned a response that is a refusal or a failure. */
+  /** Set if the function returned a rejection or failure response. */
   readonly response?: StoredResult;
 }
 
@@ -18,12 +17,12 @@ export function describeError(error: unknown): string | null {
   try {
     return JSON.stringify(pickFields(error));
   } catch {
-    // A getter has thrown.
+    // A getter threw.
     return null;
   }
 }
 
-/** Of a response that cannot be stored, the status remains. */
+/** If the response can't be stored, its status is still kept. */
 export function describeResponse(response: Response, { json, types }: StoredResult): string | null {
   return json === null
     ? describeError(response)
@@ -40,7 +39,7 @@ function pickFields(error: unknown): Record<string, string | number> {
   return fields;
 }
 
-/** Returns a copy of the error that the attempt threw, or the response with which it failed. */
+/** Returns a copy of the attempt's thrown error or failure response. */
 export function recreateFailure({ error, details: json }: Failed): Error | Response {
   const details = (decodeResult(json) ?? {}) as Details;
   if (details.response) return decodeResult(details.response.json, details.response.types) as Response;

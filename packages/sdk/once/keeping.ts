@@ -2,25 +2,24 @@ import { checkMs } from "../core/check.ts";
 import { HoldfastError } from "../core/errors.ts";
 import { DAY_MS, MINUTE_MS, TASK_LIMITS } from "../runs/check.ts";
 
-/** How long one result is kept. */
 export interface Keeping {
   readonly keepForMs: number;
-  /** Set if the caller's function has named no time. The call rejects with this, once its result is stored. */
+  /** Set if the `keepForMs` callback didn't return a duration. Thrown after the result is stored. */
   readonly mistake?: HoldfastError;
 }
 
-/** The checked option `keepForMs`. */
+/** The validated `keepForMs` option. */
 export interface KeepRule<T> {
   of(result: T): Keeping;
   /** For a thrown redirect or 404. */
   readonly withoutResultMs: number;
-  /** For the record of an attempt that runs or has failed. The calls that wait must still find it. */
+  /** For a running or failed attempt's record, which waiting calls must still be able to find. */
   readonly recordMs: number;
   /** Whether a result may be shared without being kept. */
   readonly mayBeZero: boolean;
 }
 
-/** @throws HoldfastError `invalid-argument` for a time out of range. */
+/** @throws HoldfastError `invalid-argument` if the duration is out of range. */
 export function parseKeepRule<T>(keep: number | ((result: T) => number) = DAY_MS): KeepRule<T> {
   if (typeof keep === "function")
     return { of: (result) => ask(keep, result), withoutResultMs: DAY_MS, recordMs: DAY_MS, mayBeZero: true };
@@ -47,7 +46,7 @@ function ask<T>(keep: (result: T) => number, result: T): Keeping {
   return { keepForMs: ms <= 0 ? 0 : Math.min(Math.max(Math.floor(ms), min), max) };
 }
 
-/** A caller that gets an error tries again. Without the result, that would repeat work that is done. */
+/** Keeps the result despite the error, because the caller's retry would otherwise repeat completed work. */
 function keptByDefault(what: string, options: { readonly cause?: unknown } = {}): Keeping {
   const message =
     `keepForMs ${what}: it must return a number of milliseconds for every result. The work has been done, and later ` +

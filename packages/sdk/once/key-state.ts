@@ -3,16 +3,16 @@ import type { TaskRecord } from "../runs/commands/task-commands.ts";
 import type { OnceState } from "./outcome.ts";
 
 /**
- * Says what the record of a key means for its next call.
+ * Maps a key's record to the state its next call will see.
  *
- * @throws HoldfastError `refused` for the record of a newer version.
+ * @throws HoldfastError `refused` if a newer version wrote the record.
  */
 export function stateOf({ state, error }: TaskRecord): OnceState["state"] {
   switch (state) {
     case "succeeded":
       return "remembered";
     case "failed":
-      // A call that was cancelled leaves no error.
+      // A canceled call doesn't store an error.
       return error === null ? "free" : state;
     case "running":
       return state;

@@ -6,27 +6,27 @@ import type { CronCommands, ForgetAsk, TaskRecord } from "../runs/commands/task-
 import { stateOf } from "./key-state.ts";
 import type { OnceState } from "./outcome.ts";
 
-// What an operator sees of a key, and does to it. The command line, the service and the dashboard share this.
+// Operator actions on keys, shared by the CLI, service, and dashboard.
 
-/** Times are the database's, in milliseconds since the epoch. */
+/** Timestamps use the database's clock, in milliseconds since the epoch. */
 export interface KeyReport {
   readonly key: string;
   readonly state: Exclude<OnceState["state"], "free">;
   readonly attempts: number;
-  /** The start, the end and the fencing token are those of the latest attempt. */
+  /** `startedAt`, `endedAt`, and `fence` describe the latest attempt. */
   readonly startedAt: number | null;
   readonly endedAt: number | null;
   /** `null` from a legacy service, as is `keptUntil`. */
   readonly fence: number | null;
   /** When the record expires. */
   readonly keptUntil: number | null;
-  /** The error of the latest attempt that has ended. */
+  /** The error from the latest finished attempt. */
   readonly error: string | null;
-  /** Set on request: the stored JSON, or `null` if there is none. */
+  /** The stored JSON, or `null` if there is none. Only set when requested. */
   readonly result?: string | null;
 }
 
-/** What each state means for the next call, in the words of the command line and the dashboard. */
+/** What each state means for the next call, as shown in the CLI and dashboard. */
 export const MEANINGS: Readonly<Record<KeyReport["state"], string>> = {
   remembered: "Calls with this key get the stored result, and do not run.",
   running: "A call is running, and no other starts meanwhile.",
@@ -35,7 +35,7 @@ export const MEANINGS: Readonly<Record<KeyReport["state"], string>> = {
     "The latest call was cut off, so its effects are not known. The next call of once runs again, but by default a request does not.",
 };
 
-/** Returns `undefined` for a key that is free. The result leaves the database only if it is asked for. */
+/** Returns `undefined` for a free key. The result is only fetched when requested. */
 export async function inspectKey(
   commands: Pick<CronCommands, "look">,
   key: string,
@@ -54,19 +54,19 @@ export async function inspectKey(
     fence: once?.fence ?? null,
     keptUntil: once?.keptUntil ?? null,
     error,
-    // The record of any other state may still have the result of an earlier attempt.
+    // In other states, the record may still hold an earlier attempt's result.
     ...(withResult && { result: state === "remembered" ? record.result : null }),
   };
 }
 
-/** Returns the key whose lock has this name, if it is such a name. */
+/** Returns the key for a `once` lock name, or `undefined` for other names. */
 export function keyOfLock(name: string): string | undefined {
   const prefix = taskLock({ once: "" });
   const key = name.slice(prefix.length);
   return name.startsWith(prefix) && canBeKey(key) ? key : undefined;
 }
 
-/** Returns the keys that a person may mean by a name: the name itself, and the key whose lock it is. */
+/** Returns the keys a user might mean: the name itself, and the key with that lock name. */
 export function keysMeantBy(name: string): string[] {
   return [name, keyOfLock(name) ?? ""].filter(canBeKey);
 }
@@ -75,10 +75,9 @@ export function canBeKey(text: string): boolean {
   return text !== "" && text.length <= TASK_LIMITS.keyLength;
 }
 
-/** Only `forgotten` has changed something. `changed`: the key has run again since the attempt that was meant. */
+/** Only `forgotten` modified anything. `changed` means the key ran again after the specified attempt. */
 export type Forgetting = "forgotten" | "free" | "running" | "changed";
 
-/** Why a key was not forgotten. */
 export const NOT_FORGOTTEN: Readonly<Record<Exclude<Forgetting, "forgotten">, string>> = {
   free: "Nothing is remembered for this key.",
   running:
@@ -87,8 +86,8 @@ export const NOT_FORGOTTEN: Readonly<Record<Exclude<Forgetting, "forgotten">, st
 };
 
 /**
- * Forgets a key. The store refuses that in the same step if the key is running, or has run since the attempt with the
- * given fencing token. The two reads only tell apart what the store answers with one word.
+ * Clears a key. The store atomically rejects this if the key is running or has run since the attempt with the given
+ * fencing token. The two reads only distinguish cases that the store reports identically.
  */
 export async function forgetKey(
   commands: Pick<CronCommands, "look" | "forget">,
@@ -112,7 +111,7 @@ async function read(
 ): Promise<TaskRecord | undefined> {
   const ask = { tasks: [{ once: key }], results };
   const { records } = await commands.look({ ...ask, details: true }, options).catch((error: unknown) => {
-    // A legacy service refuses a field that it does not know.
+    // A legacy service rejects unknown fields.
     if (hasCode(error, "invalid-argument")) return commands.look(ask, options);
     throw error;
   });

@@ -1,56 +1,56 @@
 import type { Attempt } from "../runs/attempt/plan.ts";
 import type { ThrownAnswer } from "../runs/results/thrown-success.ts";
 
-/** The argument of the function that `once` runs. */
+/** The argument passed to the `once` callback. */
 export type OnceRun = Attempt;
 
-/** How a call of `once` has ended: it ran the function, or got the result of another call. */
+/** The outcome of a `once` call: it either ran the function or received another call's result. */
 export type OnceOutcome<T> = {
   /**
-   * The same for every call: a copy of what the function returned. It can contain JSON's types, `undefined`, `Date`,
-   * `BigInt`, `Map`, `Set`, `URL`, `ArrayBuffer`, typed arrays and `Buffer`. An instance of another class becomes its
-   * `toJSON()` or its fields.
+   * A copy of the function's return value, identical for every call. It can contain JSON types, `undefined`, `Date`,
+   * `BigInt`, `Map`, `Set`, `URL`, `ArrayBuffer`, typed arrays, and `Buffer`. Other class instances are reduced to
+   * their `toJSON()` value or their fields.
    *
-   * The whole result can also be a `Response`. Its body is read before the call resolves, and each call gets a response
-   * of its own. Only the call that ran the function gets its `Set-Cookie`. A `text/event-stream` is not stored.
+   * The entire result can also be a `Response`. Its body is read before the call resolves, and each call gets its own
+   * response. Only the call that ran the function gets `Set-Cookie`. A `text/event-stream` isn't stored.
    */
   readonly result: T;
   /**
-   * Set if the result could not be stored: why not. The function does not run again. Only the call that ran it has the
-   * result; for the others, `result` is `undefined`.
+   * Why the result couldn't be stored, if it wasn't. The function doesn't run again. Only the call that ran it has the
+   * result; for other calls, `result` is `undefined`.
    */
   readonly resultDropped?: string;
 } & (
-  | /** This call ran the function. `recorded: false`: the store does not know, so a later call may run it again. */ {
+  | /** This call ran the function. If `recorded` is false, the store doesn't know, so a later call may rerun it. */ {
       readonly outcome: "ran";
       readonly fence: number;
       readonly recorded: boolean;
     }
-  | /** Another call ran it. */ { readonly outcome: "remembered" }
+  | /** Another call ran the function. */ { readonly outcome: "remembered" }
 );
 
-/** A call with `whenRunning: "skip"` has met another call that is running. That one may still fail. */
+/** Returned with `whenRunning: "skip"` when another call is running. That call may still fail. */
 export interface OnceSkipped {
   readonly outcome: "skipped";
   readonly result?: undefined;
-  /** The milliseconds until the other call's lease ends, unless it is renewed. A crash is over by then. */
+  /** Milliseconds until the other call's lease expires unless renewed. A crashed call stops blocking by then. */
   readonly retryAfterMs: number;
 }
 
-/** What `once.peek` knows of a key. */
+/** A key's state, as returned by `once.peek`. */
 export type OnceState<T = unknown> =
-  | /** A call has succeeded. The fields are those that a repetition would get. */ {
+  | /** A call succeeded. These are the fields a later call would get. */ {
       readonly state: "remembered";
       readonly result: T;
       readonly resultDropped?: string;
-      /** Set in the place of a result if the function ended with a framework's redirect or 404. */
+      /** Set instead of a result if the function threw a framework redirect or 404. */
       readonly thrown?: ThrownAnswer;
     }
-  | /** The latest call has failed, with an error or a response. The next one runs again. */ {
+  | /** The latest call failed with an error or a response. The next call runs again. */ {
       readonly state: "failed";
       readonly error: Error | Response;
     }
   | /**
-   * `running`: a call is running. `interrupted`: the latest call was cut off, as by a crash, and the next one runs
-   * again. `free`: the key is new, has expired or was forgotten.
+   * `running`: a call is running. `interrupted`: the latest call was interrupted, for example by a crash, and the
+   * next call runs again. `free`: the key is new, expired, or cleared.
    */ { readonly state: "running" | "interrupted" | "free" };

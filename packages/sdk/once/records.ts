@@ -13,13 +13,11 @@ import { checkKey } from "./options.ts";
 import type { OnceState } from "./outcome.ts";
 import { decode } from "./stored-result.ts";
 
-// Reads and forgets what is known of a key, without running anything.
-
-/** The options of `once.forget`. */
+/** Options for `once.forget`. */
 export interface ForgetOptions<T = unknown> {
   /**
-   * Gets the remembered result, and says whether it is the one to forget. A result that another call has stored
-   * meanwhile stays. The function is not called without a result. It takes a second request. Default: any result.
+   * Receives the stored result and returns whether to clear it. A result that another call stores in the meantime is
+   * kept. Not called if there is no result. Costs a second request. Default: clears any result.
    */
   readonly onlyIf?: (result: T) => boolean;
 }
@@ -45,7 +43,7 @@ export async function forget<T>(
   if (!record || known.state !== "remembered") return known.state !== "running";
   if (known.thrown || known.resultDropped !== undefined) return false;
   const isMeant: unknown = onlyIf(known.result);
-  // A promise would count as true, and forget every result.
+  // A promise is truthy, so it would clear every result.
   if (isMeant instanceof Promise) throw invalid("onlyIf must return true or false, not a promise.");
   if (!isMeant) return false;
   return naming(key, commands.forget({ ...ask, fence: detailsOf(record).fence }, {}));
@@ -71,7 +69,7 @@ export function asSucceeded({ result, remembered }: TaskRecord, { resultTypes }:
   return { state: "succeeded", result, remembered, ...(resultTypes !== undefined && { resultTypes }) };
 }
 
-/** A legacy service omits them. Without them, a `Date` would be returned as text. */
+/** A legacy service omits the details. Without them, a `Date` would be returned as a string. */
 function detailsOf({ once }: TaskRecord): OnceDetails {
   if (once) return once;
   throw new HoldfastError("refused", "the lock service is too old for once.peek and onlyIf: upgrade it.");

@@ -1,14 +1,14 @@
 import { freesKey, isResponse, isUndoneResponse, type Remember } from "../runs/results/response-rule.ts";
 import { asThrownSuccess } from "../runs/results/thrown-success.ts";
 
-// What the option `remember` declines is recorded as an ordinary failure, after which every version runs again.
+// Anything `remember` declines is recorded as an ordinary failure, so every version runs the function again.
 
-/** Whether the function has returned a response after which the next call runs. */
+/** Whether the function returned a response that lets the next call run again. */
 export function isFailedResponse(value: unknown, remember: Remember | undefined): value is Response {
   return remember ? isResponse(value) && freesKey(value, { remember }) : isUndoneResponse(value);
 }
 
-/** Thrown in the place of a framework's 404, which would count as a success. The caller gets the original. */
+/** Thrown instead of a framework 404, which would count as success. The caller gets the original. */
 export class FailedThrow extends Error {
   override readonly name = "FailedResponse";
   readonly thrown: unknown;
@@ -19,7 +19,7 @@ export class FailedThrow extends Error {
   }
 }
 
-/** Returns what the attempt must end with, after the function has thrown this. */
+/** Maps what the function threw to what the attempt should throw. */
 export function judgeThrown(thrown: unknown, remember: Remember | undefined): unknown {
   const answer = remember && asThrownSuccess(thrown)?.stored;
   if (!answer) return thrown;

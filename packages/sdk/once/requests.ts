@@ -4,11 +4,11 @@ import type { Failed, Succeeded } from "./commands/once-commands.ts";
 /** Another call holds the key's lock. */
 export interface Busy {
   readonly state: "busy";
-  /** The number of the attempt that it runs, or is about to start. */
+  /** The attempt number that the holder is running or about to start. */
   readonly attempt: number;
-  /** False if its attempt has not started yet, or may have ended: the lock is then about to change. */
+  /** False if the attempt hasn't started or may have ended, meaning the lock's state is about to change. */
   readonly isRunning: boolean;
-  /** When its lease ends unless it is renewed, and how long ago it was granted. */
+  /** Time until the lease expires unless renewed, and time since it was acquired. */
   readonly freeInMs: number;
   readonly heldForMs: number;
 }
@@ -17,13 +17,13 @@ export type Start =
   | (StartedAttempt & { readonly state: "began" })
   | Succeeded
   | Busy
-  /** The awaited attempt, or a later one, has failed. */
+  /** The awaited attempt, or a later one, failed. */
   | Failed
   | { readonly state: "mismatch" | "stale" };
 
 /**
- * Starts an attempt at the key, or returns why not. Does not wait.
+ * Starts an attempt for the key, or returns why it can't. Doesn't wait.
  *
- * @param awaitedAttempt - The attempt that the call has waited for, or 0 for none. See `OncePlan.shares`.
+ * @param awaitedAttempt - The attempt this call waited for, or 0 for none. See `OncePlan.shares`.
  */
 export type TryStart = (awaitedAttempt: number) => Promise<Start>;

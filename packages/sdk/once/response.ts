@@ -3,9 +3,9 @@ import { ReadResponse } from "../runs/results/codecs.ts";
 import { headersToStore, readUpTo } from "../runs/results/read-response.ts";
 
 /**
- * Reads a copy of a response, so that its caller can still read the original.
+ * Reads a clone of the response so the caller can still read the original.
  *
- * @throws Error that says why it cannot be stored.
+ * @throws Error explaining why the response can't be stored.
  */
 export async function copyResponse(
   response: Response,
@@ -15,7 +15,7 @@ export async function copyResponse(
   const { status, statusText } = response;
   if (status < 200) throw new Error(`it is a Response with the status ${status}`);
   if (response.bodyUsed) throw new Error("it is a Response whose body has been read");
-  // Its caller expects each event when it happens, and it may never end.
+  // The caller expects events as they happen, and the stream may never end.
   if (response.headers.get("content-type")?.toLowerCase().startsWith("text/event-stream"))
     throw new Error("it is a stream of events");
   if (response.body !== null && typeof response.body.getReader !== "function")
@@ -24,7 +24,7 @@ export async function copyResponse(
   const taken = await readUpTo(body, maxBytes, signal);
   if ("whole" in taken)
     return new ReadResponse({ status, statusText, headers: headersToStore(response) }, body && taken.whole);
-  // Not awaited: cancelling a copy settles only when the original has ended, too.
+  // Not awaited, because canceling a clone doesn't settle until the original also ends.
   taken.longer.cancel().catch(() => {});
   throw new Error(`it is a Response of more than ${maxBytes} bytes`);
 }

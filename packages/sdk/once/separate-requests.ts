@@ -10,10 +10,10 @@ import type { OncePlan } from "./options.ts";
 import { asSucceeded } from "./records.ts";
 import type { Start, TryStart } from "./requests.ts";
 
-/** The most requests of one try: ask, read the record, acquire. */
+/** Maximum requests per try: check the key, read the record, and acquire. */
 export const SEPARATE_REQUESTS_PER_TRY = 3;
 
-/** Starts with one request for each step, where the lock cannot carry work: over the lock service, or a quorum. */
+/** Sends one request per step when commands can't piggyback on lock requests (lock service or quorum). */
 export function startSeparately(context: TaskContext, plan: OncePlan): TryStart {
   const { commands, locks } = context;
   const requests = createStartRequests(context, plan);
@@ -26,7 +26,7 @@ export function startSeparately(context: TaskContext, plan: OncePlan): TryStart 
       );
       return records[0] ?? null;
     } catch (error) {
-      // A key of the lock service may lack the right to read. The call then runs next, which is always allowed.
+      // The service API key may lack read permission. This call then runs next, which is always allowed.
       if (!plan.shareFailure && hasCode(error, "unauthorized")) return null;
       throw error;
     }
@@ -35,7 +35,7 @@ export function startSeparately(context: TaskContext, plan: OncePlan): TryStart 
   async function beginUnder(lease: Lease, awaitedAttempt: number): Promise<Start> {
     let start: Start | undefined;
     try {
-      // The awaited attempt may have ended, and released the lock, just after its record was read.
+      // The awaited attempt may have finished and released the lock just after its record was read.
       const shared = awaitedAttempt > 0 ? findShared(plan, await readRecord(), awaitedAttempt) : undefined;
       if (shared) return shared;
       const reply = await requests.begin(lease, 1, false);
@@ -51,7 +51,7 @@ export function startSeparately(context: TaskContext, plan: OncePlan): TryStart 
     if (known.state !== "running" && known.state !== "busy") return finalAnswer(known);
     const isRunning = known.state === "running";
     const needsRecord = plan.shares && !plan.skipsIfRunning;
-    // A call that finds the key free reads its record only if the lock then turns out to be taken.
+    // If the key looks free, only read its record if the lock turns out to be held.
     const readsFirst = needsRecord && (plan.shareFailure || isRunning || awaitedAttempt > 0);
     let record = readsFirst ? await readRecord() : null;
     const shared = findShared(plan, record, awaitedAttempt);
@@ -70,7 +70,7 @@ function asBusy(error: unknown): LockTimeoutError {
   throw error;
 }
 
-/** What the awaited attempt, or a later one, has left for the calls that waited. The next attempt keeps it. */
+/** Finds the outcome that the awaited attempt, or a later one, shared with waiters. The next attempt preserves it. */
 function findShared(
   plan: OncePlan,
   record: TaskRecord | null,

@@ -5,18 +5,18 @@ import type { StoredThrow, ThrownSuccess } from "../runs/results/thrown-success.
 import type { Succeeded } from "./commands/once-commands.ts";
 import { copyResponse } from "./response.ts";
 
-// Legacy builds may run beside this one, and would return a value of a type that they do not know as plain JSON. So
-// a result is written in their notation if it fits. Otherwise its record says `remembered: false`, from which they
-// conclude that it was dropped, while this version finds the result and its types.
+// Legacy builds may run alongside this one and would return unknown types as plain JSON, so results use the legacy
+// format when possible. Otherwise the record has `remembered: false`. Legacy builds then treat the result as dropped,
+// while this version still finds the result and its types.
 
 export interface EncodedResult extends StoredResult {
   readonly needsWholeNotation?: boolean;
 }
 
-/** In the place of a result's types: the result describes a redirect or 404 that the function has thrown. */
+/** Stored in the types field to mark the result as a thrown redirect or 404. */
 const THROWN = '"thrown"';
 
-/** Never rejects: the work is done, whatever it has returned. */
+/** Never rejects, because the work is already done regardless of what it returned. */
 export async function encode(
   result: unknown,
   maxLength: number,
@@ -42,7 +42,7 @@ export type Decoded<T> =
   | { readonly result: T; readonly resultDropped?: string }
   | { readonly thrown: StoredThrow };
 
-/** @throws HoldfastError `unavailable` if something else has written the record. */
+/** @throws HoldfastError `unavailable` if something else wrote the record. */
 export function decode<T>({ result, resultTypes, remembered }: Succeeded): Decoded<T> {
   if (resultTypes === THROWN) return { thrown: decodeResult(result) as StoredThrow };
   if (!remembered && resultTypes === undefined)

@@ -8,29 +8,29 @@ import { onceChannel } from "../runs/commands/keys.ts";
 import type { OncePlan } from "./options.ts";
 import type { Busy } from "./requests.ts";
 
-// Calls that wait for a key do not queue for its lock: they want its result, and all at once. They listen on the key's
-// channel, on which the end of each attempt is announced. They also poll, since a crash announces nothing.
+// Calls waiting on a key don't queue for its lock, because they all want the result at the same time. They subscribe to
+// the key's channel, which announces the end of each attempt. They also poll, because a crash isn't announced.
 
-/** The pauses of one call between its tries. */
+/** Manages the delays between one call's tries. */
 export interface Wait {
   /**
-   * Resolves when it is worth trying again.
+   * Resolves when it's worth trying again.
    *
-   * @throws LockTimeoutError if no time or no request is left; the reason of the call's signal.
+   * @throws LockTimeoutError if time or requests run out; the signal's reason if aborted.
    */
   pause(busy: Busy): Promise<void>;
   isOver(): boolean;
   close(): void;
 }
 
-/** How long to wait for the event stream to open. After that, the call polls meanwhile. */
+/** How long to wait for the event stream to open before polling in the meantime. */
 const STREAM_GRACE_MS = 500;
-/** The longest pause stays below the shortest time for which a result is kept. */
+/** The maximum delay stays below the shortest result retention. */
 const POLLING = { firstMs: 50, factor: 1.5, maxMs: 800 };
-/** In case a notification is lost, or the attempt belongs to a legacy build, which sends none. */
+/** Fallback for lost notifications, and for legacy builds, which don't send any. */
 const LISTENING = { firstMs: 1000, factor: 2, maxMs: 5000 };
 
-/** Returns a function that creates the wait of a call. `requestsPerTry`: what one try takes of `maxRequests`. */
+/** Returns a factory for each call's wait. `requestsPerTry` is how much of `maxRequests` one try consumes. */
 export function createWaits(
   clock: Clock,
   subscribe: Subscribe | undefined,
@@ -47,7 +47,7 @@ function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: nu
   let triesLeft = maxTries;
   const isOver = () => leftMs() <= 0 || triesLeft <= 0;
   let listener: Listener | undefined;
-  /** Whether the stream was open before the latest try, so that no notification since then can be missed. */
+  /** Whether the stream was open before the latest try, so no later notification can be missed. */
   let wasListening = false;
   let graceMs = STREAM_GRACE_MS;
   let polls = 0;
@@ -59,20 +59,20 @@ function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: nu
 
   function pauseMs({ isRunning, freeInMs }: Busy): number {
     const pacedMs = growingMs(wasListening && isRunning ? LISTENING : POLLING, polls++);
-    // A limited number of tries is spread over the whole wait.
+    // Spread a limited number of tries over the whole wait.
     return Math.max(Math.min(pacedMs, Math.max(freeInMs + 1, POLLING.firstMs)), leftMs() / triesLeft);
   }
 
   /**
-   * Waits for at most `ms`. Each failed attempt notifies all calls, and one of them runs next. So further notifications
-   * are followed no faster than polls: a call would otherwise send a request for each other call.
+   * Waits up to `ms`. Each failed attempt notifies all waiters, and one of them runs next. Notifications after the
+   * first are throttled to the polling rate; otherwise each waiter would send one request per other waiter.
    */
   async function awaitNotification(inbox: Listener["inbox"], ms: number): Promise<void> {
     const quietMs = notifications === 0 ? 0 : Math.min(growingMs(POLLING, notifications - 1), ms);
     if (quietMs > 0) await sleep(clock, quietMs, signal);
     if (!(await inbox.next(ms - quietMs, signal))) return;
     while (await inbox.next(0, signal)) {
-      // The next try answers these, too.
+      // The next try covers these notifications too.
     }
     notifications++;
     polls = 0;
@@ -100,7 +100,7 @@ function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: nu
         await atMost(clock, Math.min(graceMs, leftMs()), wakeUps.ready(), signal);
         graceMs = 0;
       }
-      // The attempt may have ended just before the stream was open.
+      // The attempt may have ended just before the stream opened.
       const mayHaveMissed = wakeUps.open && !wasListening;
       if (!mayHaveMissed) await awaitNotification(inbox, Math.min(pauseMs(busy), leftMs()));
       signal?.throwIfAborted();
@@ -120,7 +120,7 @@ interface Streams {
   listen(lockName: string): Listener;
 }
 
-/** The calls of one client that wait for the same key share an event stream. */
+/** A client's calls share one event stream per key. */
 function createStreams(clock: Clock, subscribe: Subscribe | undefined): Streams {
   const byName = new Map<string, { readonly wakeUps: WakeUps; listeners: number }>();
   return {

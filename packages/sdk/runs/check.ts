@@ -4,12 +4,12 @@ export const MINUTE_MS = 60_000;
 export const HOUR_MS = 3_600_000;
 export const DAY_MS = 86_400_000;
 
-/** Schedulers start a run at most this early. A later time comes from a machine with a wrong date. */
+/** Schedulers start a run at most this early. A time further ahead indicates a machine with the wrong date. */
 export const MAX_EARLY_MS = 60 * MINUTE_MS;
 
 /**
- * Limits for services that check commands before they reach the store. Durations are in milliseconds, lengths in UTF-16
- * units. Ranges include both ends.
+ * Limits for services that validate commands before they reach the store. Durations are in milliseconds, and lengths
+ * are in UTF-16 code units. Ranges are inclusive.
  */
 export const TASK_LIMITS = {
   jobLength: 256,
@@ -19,11 +19,11 @@ export const TASK_LIMITS = {
   fingerprintLength: 128,
   errorLength: 1024,
   lockAtMostForMs: { min: 1000, max: 86_400_000 },
-  /** At most 366 days. */
+  /** Up to 366 days. */
   keepForMs: { min: 1000, max: 31_622_400_000 },
   missedAfterMs: { min: 1000, max: 86_400_000 },
   attempts: { min: 1, max: 1000 },
-  /** How many runs the history of a job keeps. */
+  /** Number of runs kept in a job's history. */
   runs: { min: 1, max: 200 },
 } as const;
 
@@ -34,7 +34,7 @@ export function checkText(what: string, value: unknown, max: number): string {
   return value;
 }
 
-/** Returns the job's name in one form: without surrounding blanks, and in Unicode's normal form NFC. */
+/** Trims the job name and normalizes it to Unicode NFC. */
 export function checkJob(job: unknown): string {
   return checkText("job", typeof job === "string" ? job.normalize("NFC").trim() : job, TASK_LIMITS.jobLength);
 }
@@ -49,7 +49,7 @@ export function checkOneOf<T extends string>(what: string, value: unknown, known
   return found;
 }
 
-/** An empty fingerprint matches every other one. */
+/** An empty fingerprint matches anything. */
 export function fingerprintsDiffer(one: string, other: string): boolean {
   return one !== "" && other !== "" && one !== other;
 }

@@ -10,17 +10,17 @@ import type { LeaseState } from "../core/lease/lease-state.ts";
 import { releaseLater } from "../core/lease/release.ts";
 import { perRequest } from "../core/request-scope.ts";
 
-/** What `createOnce` and `createCron` return has this method, besides those of `Once` or `Cron`. */
+/** Adds `close` to the clients returned by `createOnce` and `createCron`. */
 export interface Closable {
   /**
-   * Ends the client, for the end of a process: waiting calls and later ones reject with `invalid-argument`. A running
-   * function may finish until the signal `until` aborts, and its result is stored. Then its own signal aborts, and it gets
-   * half a second to clean up. What it returns after that abort is not recorded as done: its call rejects with a
-   * `LockLostError`, and the next run has `interrupted`. Locks that you have passed stay open. Calling it again has no
-   * further effect.
+   * Gracefully shuts down the client before the process exits. Waiting and subsequent calls reject with
+   * `invalid-argument`. A running function has until the `until` signal aborts to finish and have its result stored.
+   * After that, its own signal aborts, and it gets half a second to clean up. A value returned after that abort isn't
+   * recorded as a success: the call rejects with `LockLostError`, and the next run has `interrupted` set. A `locks`
+   * client you passed in stays open. Calling `close` again has no effect.
    *
-   * @throws HoldfastError `unavailable` when one of the client's own locks could not be released in time, which is less
-   * than a second after `until`. Its lease then expires.
+   * @throws HoldfastError `unavailable` if one of the client's own locks couldn't be released in time (less than a
+   * second after `until`). Its lease then expires.
    * @example
    * ```ts
    * const until = AbortSignal.timeout(25_000);
@@ -28,27 +28,29 @@ export interface Closable {
    * ```
    */
   close(options: { readonly until?: AbortSignal | undefined }): Promise<void>;
-  /** The same with 4 seconds in place of `until`. */
+  /** Closes the client with a 4-second deadline instead of `until`. */
   close(): Promise<void>;
 }
 
-/** The error of a call whose function has not run, since its client is closed. Another process can run it. */
+/** Thrown when a function didn't run because its client is closed. Another process can run it. */
 export class ClosedError extends HoldfastError {
   constructor(maker: string) {
     super("invalid-argument", `this client of ${maker} is closed. Create a new one to go on.`);
   }
 }
 
-/** What a client of `once` or jobs has open, and how that ends. */
+/** Tracks a `once` or cron client's in-flight work for shutdown. */
 export interface OpenRuns {
   readonly closing: Closing;
-  /** Makes `close()` wait for a call, or for work in the background. Returns the function to call at its end. */
+  /** Makes `close()` wait for a call or background task. Returns a function to call when it finishes. */
   begin(): () => void;
-  /** Makes `close()` end the lease of a run. */
+  /** Makes `close()` end a run's lease. */
   addLease(lease: Lease): void;
 }
 
-/** @param ownLocks - The locks, if the client has created them. Of other locks, only the leases of its runs are ended. */
+/**
+ * @param ownLocks - The locks client, if this client created it. Otherwise, only this client's run leases are ended.
+ */
 export function createOpenRuns(maker: string, clock: Clock, ownLocks: Closable | undefined): OpenRuns {
   const current = perRequest(() => ({ count: 0, leases: new Set<LeaseState>() }));
   const keepers = new WeakMap<LeaseState, LeaseKeeper>();
@@ -60,7 +62,7 @@ export function createOpenRuns(maker: string, clock: Clock, ownLocks: Closable |
     try {
       await (ownLocks?.close({ until }) ?? endLeases(clock, finishBy, open.leases, release));
     } finally {
-      // A start that is not withdrawn would look like a crash to the next process.
+      // A start that isn't withdrawn would look like a crash to the next process.
       await waitWhile(
         clock,
         () => finishBy() + LEAVE_MS,

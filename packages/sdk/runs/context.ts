@@ -14,11 +14,11 @@ import { awaitedOnClose, type Closable, createOpenRuns, type OpenRuns } from "./
 import type { CronCommands, SkipReason, Task, TaskCommands } from "./commands/task-commands.ts";
 import { type InspectsLocks, inspectLocks, type LockState } from "./commands/task-reader.ts";
 
-/** An event about this client's runs. Durations are in milliseconds. No event contains a result or a secret. */
+/** An event about this client's runs. Durations are in milliseconds. Events never contain results or secrets. */
 export type RunEvent =
   /** The function is about to be called. */
   | { readonly type: "run-began"; readonly task: Task; readonly attempt: number; readonly fence: number }
-  /** The function has ended. `recorded`: whether the store has saved the outcome. */
+  /** The function finished. `recorded` indicates whether the store saved the outcome. */
   | {
       readonly type: "run-ended";
       readonly task: Task;
@@ -28,48 +28,49 @@ export type RunEvent =
       readonly recorded: boolean;
       readonly durationMs: number;
     }
-  /** This call did not run the function. */
+  /** This call didn't run the function. */
   | { readonly type: "run-skipped"; readonly task: Task; readonly why: SkipReason };
 
-/** Events about runs and their locks. */
+/** A run or lock event. */
 export type CronEvent = LockEvent | RunEvent;
 
-/** Receives events. It may be async; its errors are ignored. */
+/** An event listener. It can be async; errors are ignored. */
 export type CronEventListener = (event: CronEvent) => unknown;
 
-/** Access to the state of tasks, and to their locks. */
+/** Provides access to task state and locks. */
 export interface CronBackend {
   readonly commands: CronCommands;
   readonly locks: Locks;
 }
 
-/** The options that every client for jobs or `once` has, whatever carries its commands. */
+/** Options shared by all cron and `once` clients, regardless of transport. */
 export interface CronClientOptions {
-  /** This client's name in the history: 1 to 128 UTF-16 units. Default: none. */
+  /** This client's name in the run history. Length: 1 to 128 UTF-16 code units. Default: none. */
   readonly host?: string;
-  /** Receives events about runs, and about their locks if this client creates them. */
+  /** Receives run events, plus lock events if this client creates its own locks. */
   readonly onEvent?: CronEventListener;
   /**
-   * Keeps background work alive after the response, like `ctx.waitUntil` of a Worker. Default on Vercel, Netlify
-   * and Supabase: the platform's own.
+   * Keeps background work alive after the response, like a Worker's `ctx.waitUntil`. Default on Vercel, Netlify, and
+   * Supabase: the platform's implementation.
    */
   readonly waitUntil?: (work: Promise<unknown>) => void;
-  /** Replaces the platform's clock and random numbers, for tests. */
+  /** Replaces the platform's clock and random number source in tests. */
   readonly clock?: Clock;
 }
 
-/** What `createOnce` and `createCron` need to reach their store. */
+/** Store options for `createOnce` and `createCron`. */
 export interface StoreContextOptions extends CronClientOptions, StoreOption {
   /**
-   * Separates applications that share a database: 1 to 64 of A-Z a-z 0-9 _ . : - . Default: the variable
-   * `HOLDFAST_NAMESPACE` if the database comes from variables too, and otherwise `holdfast`.
+   * Isolates apps that share a database. Must be 1 to 64 characters from A-Z a-z 0-9 _ . : - . Default: the
+   * `HOLDFAST_NAMESPACE` environment variable if the database is also configured from the environment, otherwise
+   * `holdfast`.
    */
   readonly namespace?: string | undefined;
-  /** Locks of the same store and namespace, to share their event stream. Default: new ones. */
+  /** A locks client with the same store and namespace, to share its event stream. Default: a new client. */
   readonly locks?: Locks;
 }
 
-/** A database that has both the records and the locks, so that one script can work on both. */
+/** A database holding both records and locks, so one script can access both. */
 export interface OwnDatabase {
   readonly store: Store;
   readonly namespace: Namespace;
@@ -77,12 +78,12 @@ export interface OwnDatabase {
   readonly emit: Emit;
 }
 
-/** What all calls of a client share. */
+/** State shared by all of a client's calls. */
 export interface Context<Commands = CronCommands> {
   readonly commands: Commands;
-  /** Jobs need exclusive locks only, so these may be fewer than those of a backend. */
+  /** Jobs only need exclusive locks, so this may be a subset of the backend's lock methods. */
   readonly locks: Pick<TaskMutexes, "acquire" | "tryAcquire"> & InspectsLocks;
-  /** Set if this client has created its locks. Those that a caller passes may be elsewhere. */
+  /** Set if this client created its own locks. Caller-supplied locks may use another database. */
   readonly database?: OwnDatabase;
   readonly clock: Clock;
   readonly host: string | null;
@@ -91,12 +92,12 @@ export interface Context<Commands = CronCommands> {
   readonly open: OpenRuns;
 }
 
-/** The context of `once`. It has no commands on jobs, which would bring the parser of schedules into its bundle. */
+/** The context for `once`. Omits job commands, which would pull the schedule parser into the bundle. */
 export type TaskContext = Context<TaskCommands>;
 
 const CLIENT_OPTIONS: readonly string[] = ["host", "onEvent", "waitUntil", "clock"];
 
-/** The context of a client over a store, with the commands that it needs. `maker` is the public function that was called. */
+/** Creates a store-backed client's context. `maker` is the name of the public function that was called. */
 export function contextWith<Commands extends TaskCommands>(
   maker: string,
   options: StoreContextOptions,
@@ -113,7 +114,7 @@ export function contextWith<Commands extends TaskCommands>(
   } = checkKnown(options, [...STORE_OPTION, "namespace", "locks", ...CLIENT_OPTIONS], `${maker} option`);
   const rest = { ...others, clock };
   checkKeepsValues(maker, store);
-  // Its records would go to the default store, which may be another database than that of the locks.
+  // Records would go to the default store, which may not be the database the locks use.
   if (locks !== undefined && !("store" in options))
     throw invalid(`${maker} needs a store beside locks: theirs.`);
   const namespace = chooseNamespace(maker, store, given);
@@ -129,7 +130,7 @@ export function contextWith<Commands extends TaskCommands>(
   return { ...context, database: { store, namespace, locks: mutexes, emit: emitter(rest.onEvent) } };
 }
 
-/** The same over any backend. */
+/** Like `contextWith`, for any backend. */
 export function backendContext(maker: string, backend: CronBackend, options: CronClientOptions): Context {
   checkKnown(backend, ["commands", "locks"], "backend part");
   return createContext(maker, backend, checkKnown(options, CLIENT_OPTIONS, `${maker} option`));

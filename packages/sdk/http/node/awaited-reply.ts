@@ -1,13 +1,13 @@
 import type { ServerResponse } from "node:http";
 import { withResolvers } from "../../runs/with-resolvers.ts";
 
-// A handler may return or await Fastify's reply. If the response closes before it is sent, Fastify 5.12.8 lets the handler
-// go on, and 5.12.10 never does.
+// A handler may return or await Fastify's reply. If the response closes before it's sent, Fastify 5.12.8 resumes the
+// handler, but 5.12.10 never does.
 
 export interface AwaitedReply {
-  /** Takes the arguments of the reply's `then`, and returns those to pass on. */
+  /** Wraps the arguments to the reply's `then`. */
   watch(callbacks: readonly unknown[]): unknown[];
-  /** Resolves if the handler still waits after its response has closed, and so will do no more. */
+  /** Resolves if the handler is still waiting after its response closes, meaning it will never resume. */
   readonly stranded: Promise<void>;
 }
 

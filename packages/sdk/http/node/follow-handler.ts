@@ -21,31 +21,30 @@ import { watchStatus } from "./own-status.ts";
 import { type Recorded, record } from "./recording.ts";
 import type { Output } from "./send.ts";
 
-// The work lasts until the response has ended, whether or not its caller is still there. The key remembers that
-// response, unless a timeout may have given it. A refusal frees the key only if it is the handler's own.
+// The work lasts until the response ends, even if the client disconnects. That response is stored unless a timeout may
+// have produced it. A rejection releases the key only if it came from the handler.
 //
-// These rules are frozen: docs/guides/responses.md has them as a table. A handler that they do not fit calls `commit()`.
+// These rules are frozen; see the table in docs/guides/responses.md. Handlers that don't fit them call `commit()`.
 
-/** The handler of one request. */
 export interface NodeCall<Given> {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
-  /** The response as the framework passes it to a handler. */
+  /** The framework's response object. */
   readonly given: Given;
-  /** If the handler leaves the response to later code, as with `next(error)`, it does so through `passOn`. */
+  /** A handler that leaves the response to later code, as with `next(error)`, does so through `passOn`. */
   callHandler(given: Given, passOn: (error: unknown, next: () => void) => void): unknown;
   /** Whether the framework's own timeout has fired. */
   hasTimedOut(): boolean;
 }
 
 export interface NodeWork extends Work {
-  /** Settles like the handler. A value is a response that the framework is going to send. */
+  /** Settles with the handler. A resolved value is a response the framework will send. */
   readonly result: Promise<unknown>;
   /** Lets the response end. */
   release(): void;
 }
 
-/** Calls the handler, and finds what the key remembers of it. */
+/** Calls the handler and determines what to store for the key. */
 export function followHandler<Given extends object>(
   { request, response: target, given, callHandler, hasTimedOut }: NodeCall<Given>,
   output: Output,
@@ -64,7 +63,7 @@ export function followHandler<Given extends object>(
     return awaitedReply.watch(callbacks);
   });
   const stopWatchingSocket = watchDestroy(target.req?.socket, () => lastAct.note("hang up"));
-  // Otherwise a destroyed socket is a caller that has left, and a callback may still answer.
+  // In any other case, a destroyed socket means the client disconnected, and a callback may still respond.
   void lastAct.known.then((act) => {
     isRunning = false;
     if (act === "hang up") recording.stop();
@@ -77,14 +76,14 @@ export function followHandler<Given extends object>(
   }
 
   function passOn(error: unknown, next: () => void): void {
-    // A timeout in front may have set its status and stopped the handler, and not have sent its response yet.
+    // An upstream timeout may have set its status and stopped the handler without sending its response yet.
     const isOvertaken = target.statusCode !== statusBefore && !ownStatuses.has(target.statusCode);
     if (!target.headersSent && !(error && isOvertaken)) passedOn = { error };
     if (error) {
       lastAct.note(meaningOf(error).status);
       recording.fail();
     }
-    // Express closes the connection for an error that comes after the response.
+    // Express closes the connection if an error follows the response.
     recording.afterEnd(next);
   }
 
@@ -104,17 +103,17 @@ export function followHandler<Given extends object>(
   }
   const result = run();
   const settled = result.catch(() => {});
-  // Work that a stranded handler has begun may go on, so a key that would be freed stays in progress.
+  // Work started by a stranded handler may continue, so a key that would be released stays in progress.
   const stranded = awaitedReply.stranded.then(() => repeatsAfterCutOff(rules) && settled);
   const ended = Promise.race([settled, stranded]);
 
-  /** Rejects if it is not known what the handler has done. */
+  /** Rejects if the handler's outcome is unknown. */
   async function judge(recorded: Recorded | undefined): Promise<Verdict> {
     if (!recorded) throw new Error("the response was cut off.");
     if (hasTimedOut()) throw new Error("the response is that of the framework's timeout.");
     const { status } = recorded;
     const response = toResponse(recorded);
-    // A response without a body has not ended with its headers either.
+    // Even a response without a body isn't finished when its headers are written.
     if (!response.body) await readUpTo(recorded.body, rules.maxAnswerBytes);
     const stored = { ...(await readResponse(response, rules)).stored, status };
     const error = passedOn?.error;
@@ -126,9 +125,9 @@ export function followHandler<Given extends object>(
     if (mayBeFromTheFront({ status, headers: response.headers }, isFreeing))
       throw new Error("the response may be that of a timeout in front.");
     if (!isFreeing) return kept;
-    // The handler may be waiting for the events of its response.
+    // The handler may be waiting for response events.
     recording.stop();
-    // A timeout may also be hidden inside the handler.
+    // The handler may also contain a timeout.
     if (mayBeTimeout(said.status) && !invitesRetry(said) && said.status !== (await lastAct.known))
       throw new Error("the refusal may be a timeout's.");
     return undefined;
@@ -138,10 +137,10 @@ export function followHandler<Given extends object>(
     const { status } = head;
     if (passedOn?.error) return false;
     const isTimeoutStatus = TIMEOUT_STATUSES.includes(status);
-    // After `next()`, the rest of the request is the handler. It has no proxy, so only the status is known.
+    // After `next()`, downstream code acts as the handler. It has no proxy, so only the status is known.
     if (passedOn) return isTimeoutStatus || (isFreeing && mayBeTimeout(status));
     if (ownStatuses.has(status)) return false;
-    // A 500 after the handler's end is the framework's, as for a value that it cannot serialize.
+    // A 500 after the handler finishes comes from the framework, for example when it can't serialize a value.
     const ending = endingOf(head);
     return isFreeing || isTimeoutStatus || ending === "refused" || (ending === "failed" && isRunning);
   }
@@ -154,7 +153,7 @@ export function followHandler<Given extends object>(
     .then(judge)
     .finally(recording.stop)
     .finally(stopWatchingSocket)
-    // The key stays in progress as long as the handler is known to run.
+    // The key stays in progress while the handler is known to be running.
     .catch(() => ended.then(() => verdictAfterCutOff(rules)));
   const mustNotWait = afterCollecting(recording.begun);
   return { result, release: recording.release, verdict, mustNotWait, abandon() {} };
@@ -163,15 +162,15 @@ export function followHandler<Given extends object>(
 const TIMEOUT_STATUSES = [408, 503, 504];
 const WITHOUT_BODY = [204, 205, 304];
 
-/** Node allows statuses that `Response` refuses. They count as a 500. */
+/** Node allows statuses that `Response` rejects. They're treated as 500. */
 function toResponse({ status, headers, body }: Recorded): Response {
   const init = { status: status >= 200 && status <= 599 ? status : 500, headers: toHeaders(headers) };
   return new Response(WITHOUT_BODY.includes(status) ? null : body, init);
 }
 
 /**
- * Only an error of http-errors or @fastify/error is a response of the handler's own. The status of any other may be that
- * of a request that failed halfway through the work.
+ * Only errors from http-errors or @fastify/error count as the handler's own response. Any other error's status may come
+ * from a request that failed partway through the work.
  */
 function isMadeToBeAnswered(error: unknown): boolean {
   const { name, expose } = Object(error);
@@ -185,7 +184,7 @@ function meaningOf(error: unknown): Pick<Response, "status" | "headers"> {
     : { status: 500, headers: new Headers() };
 }
 
-/** Returns the function that ends this. The stand-ins of tests may have no such socket. */
+/** Returns a function that stops watching. Test mocks may not have a real socket. */
 function watchDestroy(socket: Socket | undefined, onCall: () => void): () => void {
   if (!socket?.destroy) return () => {};
   const destroy = socket.destroy.bind(socket);

@@ -6,15 +6,15 @@ import { keepBody } from "./keep-body.ts";
 import type { KeptOpen } from "./keep-open.ts";
 import { overlay } from "./overlay.ts";
 
-// A stream may go on until its client leaves, so the close cannot stay hidden from its handler. What the handler writes
-// after it has seen the close may be half a response, and is not stored. If it never looks, it still completes the
-// response for a retry.
+// A stream may run until its client disconnects, so the close can't stay hidden from the handler. Once the handler sees
+// the close, its response may be incomplete and isn't stored. A handler that never checks still completes the response
+// for a retry.
 
-/** A stream may still be completed in this time, whether or not its handler looks. */
+/** Grace period for completing a stream after a disconnect, whether or not the handler checks for one. */
 const WITHOUT_CALLER_MS = 1800;
 
 export interface FollowedStream {
-  /** Makes a call of Node that writes to the response. Node looks for a close too, which is not the handler's looking. */
+  /** Runs a Node call that writes to the response. Node's own checks for a close aren't attributed to the handler. */
   write(call: () => unknown): unknown;
   stop(): void;
 }
@@ -22,7 +22,7 @@ export interface FollowedStream {
 /**
  * Must be called before the handler.
  *
- * @param onSeen - Called when the handler of a stream can see that its client has left.
+ * @param onSeen - Called when a streaming handler can see that its client disconnected.
  */
 export function followStream(
   request: IncomingMessage,
@@ -57,7 +57,7 @@ export function followStream(
     else connection.onInterest(() => isInNode || onSeen());
   }
 
-  // The stand-ins of tests may lack these methods.
+  // Test mocks may lack these methods.
   const emitters: (EventEmitter | undefined)[] = [request, request.socket];
   for (const emitter of emitters) emitter?.on?.("newListener", noteListener);
   const flushHeaders = target.flushHeaders?.bind(target);

@@ -9,25 +9,25 @@ import { toHeaders } from "./head.ts";
 import { describeParsed, headOf, type ParsedRequest } from "./request.ts";
 import { outputOf, readAnswer, send, sendInstead } from "./send.ts";
 
-/** No framework is imported. The route that a handler is passed to gives it its types. */
-// biome-ignore lint/suspicious/noExplicitAny: any other type would have to agree with those of the framework
+/** A handler whose types are inferred from its route, so no framework has to be imported. */
+// biome-ignore lint/suspicious/noExplicitAny: any other type would have to match the framework's types
 export type NodeHandler = (...args: any[]) => unknown;
 
-/** The options, whose functions get the request and the response of the handler. */
+/** Idempotency options whose callbacks receive the handler's request and response. */
 export type NodeOptions<Handler extends NodeHandler> = IdempotentOptions<
   [request: Parameters<Handler>[0], response: Parameters<Handler>[1]]
 >;
 
-/** One request of a framework that is built on Node's HTTP server. */
+/** A request in a framework built on Node's HTTP server. */
 export interface NodeExchange<Args extends readonly [ParsedRequest, object]>
   extends Omit<NodeCall<Args[1]>, "given"> {
   /** The framework's request and response. */
   readonly args: Args;
-  /** The headers that have been set before the handler. */
+  /** Headers set before the handler runs. */
   readonly headers: OutgoingHttpHeaders;
 }
 
-/** Settles like the handler. If that does not run, it resolves to `undefined` when the caller has been answered. */
+/** Settles with the handler. If the handler doesn't run, resolves to `undefined` once a response is sent. */
 export async function handleOnNode<Args extends readonly [ParsedRequest, object]>(
   guard: Guard<Args>,
   { args, request, response, headers, callHandler, hasTimedOut }: NodeExchange<Args>,
@@ -55,7 +55,7 @@ export async function handleOnNode<Args extends readonly [ParsedRequest, object]
           { ...rules, inherited },
           run.signal,
         );
-        // The framework has to see the handler's end before there can be a response to store.
+        // The framework must see the handler finish before there can be a response to store.
         started.resolve(work.result);
         return work;
       },

@@ -1,13 +1,13 @@
 import type { OutgoingHttpHeaders, ServerResponse } from "node:http";
 import { headersOf } from "./overlay.ts";
 
-/** The status and the headers of a response, as the app has set them. Node may still refuse them. */
+/** The response status and headers the app set. Node may still reject them. */
 export interface Head {
   readonly status: number;
   readonly headers: readonly (readonly unknown[])[];
 }
 
-/** @param writeHeadArgs - Their headers are an object, a list of pairs, or names and values in turn. */
+/** @param writeHeadArgs - Headers can be an object, a list of pairs, or alternating names and values. */
 export function readHead(target: ServerResponse, writeHeadArgs: readonly unknown[] = []): Head {
   const [status = target.statusCode] = writeHeadArgs;
   const given = writeHeadArgs.find((argument) => typeof argument === "object");

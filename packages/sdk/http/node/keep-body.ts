@@ -1,10 +1,10 @@
 import type { IncomingMessage } from "node:http";
 import { overlay } from "./overlay.ts";
 
-// Node drops an unread body when its client leaves, and parsers skip such a request. The handler would then use up the
-// key on an error, although all of the request had arrived.
+// Node discards an unread body when the client disconnects, and parsers skip such requests. The handler would then
+// waste the key on an error, even though the whole request arrived.
 
-/** Keeps a body that has arrived whole readable after its client has left. Returns the function that ends this. */
+/** Keeps a fully received body readable after the client disconnects. Returns an undo function. */
 export function keepBody(request: IncomingMessage): () => void {
   if (!request.readable) return () => {};
   const destroy = request.destroy.bind(request);
@@ -21,7 +21,7 @@ export function keepBody(request: IncomingMessage): () => void {
     destroy(error?: Error) {
       const isDropping = request.socket?.destroyed && request.readableLength > 0 && hasAllArrived(request);
       if (catchUp || !isDropping) {
-        // All of the body has been read, or the handler wants no more of it.
+        // The body was fully read, or the handler doesn't want the rest.
         stop();
         return destroy(error);
       }
@@ -36,7 +36,7 @@ export function keepBody(request: IncomingMessage): () => void {
   return stop;
 }
 
-/** `complete` says this only in HTTP/1, and not for the stand-ins of tests. */
+/** Avoids `complete`, which only reports this in HTTP/1 and doesn't work with test mocks. */
 export function hasAllArrived(request: IncomingMessage): boolean {
   return Reflect.get(request, "_readableState").ended;
 }

@@ -2,18 +2,18 @@ import type { ServerResponse } from "node:http";
 import { Socket } from "node:net";
 import { overlay } from "./overlay.ts";
 
-// Streams, files and compression stop without a sign when they see a closed response. Nobody could tell then whether the
-// handler's work has ended, and a retry would get nothing. So to the handler, its response stays open until it has been
-// recorded. Middleware in front learns of the close at once, and the request is left as it is.
+// Streams, files, and compression stop silently when they see a closed response. It would then be impossible to tell
+// whether the handler finished, and a retry would get nothing. To prevent that, the response looks open to the handler
+// until it's recorded. Upstream middleware sees the close immediately, and the request is untouched.
 
 const END_EVENTS = ["finish", "close"];
 
 export interface KeptOpen {
-  /** Whether the connection has closed, and the handler does not know. */
+  /** Whether the connection closed without the handler knowing. */
   isCallerGone(): boolean;
-  /** Calls the function as soon as the handler listens for the close or asks about it, which it may have done already. */
+  /** Calls the function as soon as the handler listens or checks for the close, which it may have done already. */
   onInterest(call: () => void): void;
-  /** Lets the handler see what has happened to the response. */
+  /** Lets the handler see the response's real state. */
   stop(): void;
 }
 
@@ -34,7 +34,7 @@ export function keepOpen(target: ServerResponse, onCallerGone: () => void): Kept
   function hideClose(): void {
     withheld.add("close");
     showClosed ??= lookOpen(target, () => showInterest());
-    // A stream may be waiting for the connection to take more.
+    // A stream may be waiting on backpressure.
     emit("drain");
     onCallerGone();
   }
@@ -62,16 +62,16 @@ export function keepOpen(target: ServerResponse, onCallerGone: () => void): Kept
       isStopped = true;
       showClosed?.();
       showClosed = undefined;
-      // Not within this call: what a listener throws is the app's own uncaught error.
+      // Deferred so that anything a listener throws surfaces as the app's own uncaught error.
       for (const event of withheld) process.nextTick(notify, event, "handler");
     },
   };
 }
 
 /**
- * Returns the function that ends this.
+ * Makes the response look open. Returns an undo function.
  *
- * @param onAsk - Called when somebody asks whether the response is closed.
+ * @param onAsk - Called when any code checks whether the response is closed.
  */
 function lookOpen(target: ServerResponse, onAsk: () => void): () => void {
   // Express watches the socket while it sends a file.

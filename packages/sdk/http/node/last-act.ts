@@ -1,13 +1,14 @@
 import { withResolvers } from "../../runs/with-resolvers.ts";
 
-// A function that has returned may have left work to a callback, and one that has not may be overtaken by its own timer.
-// So a handler is only known to have ended with an act if it did not wait for anything between the act and its end.
+// A function that returned may have left work to a callback, and one that's still running may be overtaken by its own
+// timer. An action is therefore only known to be the handler's last if the handler finished without waiting for
+// anything after it.
 
 export interface LastAct<Act> {
   note(act: Act): void;
-  /** Says that the handler has ended. Only the first call counts. */
+  /** Marks the handler as finished. Only the first call counts. */
   end(): void;
-  /** Resolves at the end, to what was noted last in the same turn of the event loop. */
+  /** Resolves on `end()` to the last action noted in the same event loop turn. */
   readonly known: Promise<Act | undefined>;
 }
 
@@ -20,7 +21,7 @@ export function followLastAct<Act>(): LastAct<Act> {
   return {
     note(act) {
       current = act;
-      // This comes after all pending promise callbacks, and before the next timer or I/O. `setImmediate` would not.
+      // Unlike `setImmediate`, this runs after all pending promise callbacks but before the next timer or I/O.
       queueMicrotask(() => process.nextTick(forget));
     },
     end: () => known.resolve(current),

@@ -1,6 +1,6 @@
 import { ServerResponse } from "node:http";
 
-/** Covers members of an object, also getters. Returns the function that uncovers them. */
+/** Overrides an object's members, including getters. Returns a function that restores them. */
 export function overlay(target: object, members: object): () => void {
   const covered = Object.keys(members).map(
     (key) => [key, Object.getOwnPropertyDescriptor(target, key)] as const,
@@ -13,7 +13,7 @@ export function overlay(target: object, members: object): () => void {
   };
 }
 
-/** Returns a response without a connection, which has the status and the headers of this one. */
+/** Returns a detached response with the same status and headers. */
 export function spareOf(target: ServerResponse): ServerResponse {
   const spare = new ServerResponse(target.req);
   spare.statusCode = target.statusCode;
@@ -21,7 +21,7 @@ export function spareOf(target: ServerResponse): ServerResponse {
   return spare;
 }
 
-/** Without the pseudo-headers of HTTP/2. */
+/** Excludes HTTP/2 pseudo-headers. */
 export function headersOf(target: ServerResponse) {
   return Object.entries(target.getHeaders()).flatMap(([name, value]) =>
     value === undefined || name.startsWith(":") ? [] : [[name, value] as const],
@@ -33,7 +33,7 @@ const HEADER_METHODS = [
   ...["getHeader", "getHeaders", "getHeaderNames", "hasHeader"],
 ] as const;
 
-/** Lets the app see and change the spare's status and headers. Returns the function that ends this. */
+/** Redirects the app's status and header access to `spare`. Returns an undo function. */
 export function showSpare(target: ServerResponse, spare: ServerResponse): () => void {
   return overlay(target, {
     ...Object.fromEntries(HEADER_METHODS.map((name) => [name, Reflect.get(spare, name).bind(spare)])),

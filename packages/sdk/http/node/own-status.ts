@@ -1,16 +1,16 @@
 import type { ServerResponse } from "node:http";
 
-// Only the handler's own response can say that nothing was done. A timeout in front writes to the same object, and
-// neither the time nor the asynchronous context of a call tells the two apart. So the handler gets a proxy of that
-// object, and a status is its own if it was set through the proxy.
+// Only the handler's own response can indicate that no work was done. An upstream timeout writes to the same object,
+// and neither timing nor async context distinguishes the two. The handler therefore gets a proxy, and only a status set
+// through that proxy counts as the handler's.
 
 /**
  * Returns the proxy for the handler.
  *
- * @param given - The framework's response: `target`, or an object that has it as a member.
- * @param onStatus - Called with the handler's status when it sets that, and again when it ends the response.
- * @param onAwait - Called when the handler returns or awaits Fastify's reply, which settles only once it is sent. It gets
- * the arguments of `then`, and returns those to pass on.
+ * @param given - The framework's response: `target`, or an object that contains it.
+ * @param onStatus - Called when the handler sets a status, and again when it ends the response.
+ * @param onAwait - Called when the handler returns or awaits Fastify's reply, which settles only once it's sent.
+ * Receives the arguments to `then` and returns the ones to forward.
  */
 export function watchStatus<Given extends object>(
   given: Given,
@@ -39,7 +39,7 @@ export function watchStatus<Given extends object>(
         const value: unknown = Reflect.get(real, key);
         if (isReadOnly(real, key)) return value;
         if (!isMethod(key, value)) return forHandler(value);
-        // Node compares `this` with the response that a socket belongs to.
+        // Node compares `this` with the response that owns the socket.
         return function (this: unknown, ...args: unknown[]) {
           const passed = key === "then" ? onAwait(args) : args;
           const self = this === proxies.get(real) ? real : this;
@@ -52,13 +52,13 @@ export function watchStatus<Given extends object>(
   return forHandler(given) as Given;
 }
 
-/** JavaScript lets no proxy give another value for such a member. */
+/** JavaScript forbids a proxy from returning a different value for these members. */
 function isReadOnly(object: object, key: PropertyKey): boolean {
   const member = Object.getOwnPropertyDescriptor(object, key);
   return member?.writable === false && !member.configurable;
 }
 
-/** A function with members is used as an object, like `response.app` in Express. */
+/** A function with properties is treated as an object, like Express's `response.app`. */
 function isMethod(key: PropertyKey, value: unknown): value is (...args: unknown[]) => unknown {
   return typeof value === "function" && key !== "constructor" && Object.keys(value).length === 0;
 }

@@ -4,15 +4,15 @@ import { bodyTooLarge } from "../request.ts";
 import { hasAllArrived } from "./keep-body.ts";
 
 /**
- * Reads a body that no parser has read, and puts it back for the handler.
+ * Reads an unparsed body and puts it back for the handler.
  *
- * @throws Problem 413 if it is longer; the signal's reason if the caller leaves first.
+ * @throws Problem 413 if the body exceeds `maxBytes`; the signal's reason if the client disconnects first.
  */
 export function peekBody(request: IncomingMessage, maxBytes: number, signal: AbortSignal): Promise<Bytes> {
   const chunks: Buffer[] = [];
   let length = 0;
   return new Promise((resolve, reject) => {
-    /** Returns whether it has finished. Nothing can be put back after the event `end`, so this is one step. */
+    /** Returns true when done. Reads and unshifts in one step, because nothing can be put back after `end` fires. */
     function take(): boolean {
       while (request.readableLength > 0) {
         const chunk: Buffer = request.read();

@@ -8,30 +8,29 @@ import { keepOpen } from "./keep-open.ts";
 import { overlay, showSpare, spareOf } from "./overlay.ts";
 import { callBack, type Output, withoutCallback } from "./send.ts";
 
-// Node's handlers write their response, where fetch handlers return one. Each call goes on as it was made, and a copy of
-// what Node has accepted is recorded. Only the call that ends the response waits, until the response is stored.
+// Node handlers write their response, whereas fetch handlers return one. Each call is forwarded unchanged, and whatever
+// Node accepts is recorded. Only the call that ends the response is delayed until the response is stored.
 
 export interface Recorded extends Head {
-  /** Fails if the response is cut off. */
+  /** Errors if the response is interrupted. */
   readonly body: ReadableStream<Bytes>;
 }
 
 export interface Recording {
-  /** Resolves when the response begins, or to `undefined` if it is cut off before. */
+  /** Resolves when the response starts, or to `undefined` if it's interrupted first. */
   readonly begun: Promise<Recorded | undefined>;
-  /** Says that the handler has failed. A response that has begun will not be completed then. */
+  /** Marks the handler as failed. A response that already started won't be completed. */
   fail(): void;
-  /** Ends the recording. */
   stop(): void;
   /** Lets the response end. */
   release(): void;
-  /** Calls the function at once, unless the end is held back: then after that. */
+  /** Calls the function immediately, or after the response ends if its end is being delayed. */
   afterEnd(call: () => void): void;
 }
 
 /**
- * @param output - Where the calls go on to. Its methods may be exchanged later.
- * @param maxBytes - The longest body that is of use.
+ * @param output - Where calls are forwarded. Its methods may be replaced later.
+ * @param maxBytes - Maximum useful body size.
  */
 export function record(
   request: IncomingMessage,
@@ -56,20 +55,20 @@ export function record(
   let isReleased = false;
   let heldCalls: (() => void)[] | undefined;
 
-  /** @param head - Read before the call, since middleware in front changes it, and will do so for a replay too. */
+  /** @param head - Read before the call, because upstream middleware modifies it and will do so again on replay. */
   function add(head: Head | undefined, [chunk, encoding]: readonly unknown[] = []): void {
     if (head) begun.resolve({ ...head, body });
     hasBegun = true;
     if (!copy || !(typeof chunk === "string" || chunk instanceof Uint8Array)) return;
     const charset = typeof encoding === "string" ? (encoding as BufferEncoding) : "utf8";
-    // Copies, since the handler may use its buffer again.
+    // Copy the chunk, because the handler may reuse its buffer.
     const bytes = new Uint8Array(typeof chunk === "string" ? Buffer.from(chunk, charset) : chunk);
     length += bytes.length;
     copy.enqueue(bytes);
   }
   const headIfFirst = (args?: unknown[]) => (hasBegun ? undefined : readHead(target, args));
 
-  /** Does nothing to a response that has ended. */
+  /** No-op if the response has ended. */
   function cutOff(): void {
     begun.resolve(undefined);
     copy?.error(new Error("the response was cut off."));
@@ -118,7 +117,7 @@ export function record(
     },
   });
 
-  /** To the app the response has ended. The spare throws what Node would, now and for later changes. */
+  /** Makes the response look ended to the app. The spare throws what Node would, both now and on later changes. */
   function holdEnd(args: unknown[]): ServerResponse {
     const spare = spareOf(target);
     Reflect.apply(spare.end, spare, withoutCallback(args));
@@ -127,7 +126,7 @@ export function record(
     return target;
   }
 
-  // With no caller, no error handler will complete a response whose source has broken off.
+  // After a disconnect, no error handler will complete a response whose source closed early.
   target.on("pipe", (source: Readable) =>
     source.once("close", () => source.readableEnded === false && callerGone.promise.then(cutOff)),
   );

@@ -12,9 +12,9 @@ import {
 } from "../request.ts";
 import { peekBody } from "./peek-body.ts";
 
-/** What Express and Fastify have in their requests. */
+/** Request fields used by Express and Fastify. */
 export interface ParsedRequest {
-  /** The URL before a router has changed it. Early versions of Fastify 4 do not have it. */
+  /** The URL before a router rewrote it. Missing in early Fastify 4 versions. */
   readonly originalUrl?: string;
   readonly body?: unknown;
   /** Where parsers such as multer and express-fileupload put uploads. */
@@ -22,7 +22,7 @@ export interface ParsedRequest {
   readonly files?: unknown;
 }
 
-/** @param path - With its query, as the caller has sent it. */
+/** @param path - The path and query as the client sent them. */
 export function headOf(
   { method = "GET", headers }: IncomingMessage,
   path: string,
@@ -40,9 +40,9 @@ export function headOf(
 }
 
 /**
- * A body is compared as the framework has parsed it, or by its bytes if it is left to the handler.
+ * Bodies are compared in parsed form, or as raw bytes if reading is left to the handler.
  *
- * @throws Problem 413; HoldfastError `invalid-argument` if the parsed body cannot be compared.
+ * @throws Problem 413; HoldfastError `invalid-argument` if the parsed body can't be compared.
  */
 export async function describeParsed(
   request: IncomingMessage,
@@ -51,7 +51,7 @@ export async function describeParsed(
   limits: BodyLimits,
 ): Promise<RequestBody> {
   const hasBody = declaresBody(head);
-  // Express 4 sets the body to `{}` if no parser takes it, and a parser in Fastify may pass on the stream.
+  // Express 4 sets the body to `{}` if no parser handles it, and a Fastify parser may pass the stream through.
   const isParsed = parsed !== request && !isEmpty(parsed);
   const isUnread = hasBody && !isParsed && request.readableFlowing === null && !request.readableDidRead;
   const maxBytes = isUnread ? limits.unread : limits.parsed;
@@ -65,14 +65,14 @@ export async function describeParsed(
   return { bytes: new Uint8Array(), fields: [asText(parsed), ...describeUploads([file, files])] };
 }
 
-/** Listing the keys of a buffer or a string would make a string for each of its bytes. */
+/** Listing the keys of a buffer or string would allocate a string per byte. */
 function isEmpty(parsed: unknown): boolean {
   const contents =
     parsed instanceof Uint8Array || typeof parsed === "string" ? parsed : Object.keys(parsed ?? {});
   return contents.length === 0;
 }
 
-/** Finds the files in lists and maps. The path of a file on disk is new with each try, so it is left out. */
+/** Finds files in lists and maps. Omits on-disk paths, which change on every retry. */
 function describeUploads(uploads: unknown): unknown[] {
   if (typeof uploads !== "object" || uploads === null) return [];
   const { name, originalname = name, size, data, buffer = data } = uploads as Record<string, unknown>;
@@ -86,7 +86,7 @@ function toJson(parsed: unknown): string | undefined {
   try {
     return JSON.stringify(parsed);
   } catch {
-    // A validator may have made a BigInt, which JSON does not have.
+    // A validator may have produced a BigInt, which JSON doesn't support.
     return JSON.stringify(parsed, (_, value) => (typeof value === "bigint" ? `${value}n` : value));
   }
 }

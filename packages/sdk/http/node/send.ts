@@ -1,23 +1,23 @@
 import type { OutgoingHttpHeaders, ServerResponse } from "node:http";
 import { overlay, showSpare, spareOf } from "./overlay.ts";
 
-/** The methods through which all of a response passes. Middleware replaces them on the object, too. */
+/** The methods that all response output passes through. Middleware also overrides them on the object. */
 export type Output = Record<"writeHead" | "write" | "end", (...args: unknown[]) => unknown>;
 
-/** Returns the methods that a response has now. */
+/** Captures the response's current methods. */
 export function outputOf(target: ServerResponse): Output {
   const { writeHead, write, end } = target as unknown as Output;
   return { writeHead: writeHead.bind(target), write: write.bind(target), end: end.bind(target) };
 }
 
-/** A response of ours, read to its end: a replay or a problem. */
+/** A fully buffered Holdfast response: a replay or a problem. */
 export interface Answer {
   readonly status: number;
   readonly headers: OutgoingHttpHeaders;
   readonly body: Buffer;
 }
 
-/** @param added - Headers that the framework has collected for any response, such as those of CORS. */
+/** @param added - Headers the framework collected for every response, such as CORS headers. */
 export async function readAnswer(response: Response, added: OutgoingHttpHeaders): Promise<Answer> {
   const body = Buffer.from(await response.arrayBuffer());
   const length = body.length > 0 && { "content-length": body.length };
@@ -36,8 +36,8 @@ export function send(target: ServerResponse, output: Output, { status, headers, 
 }
 
 /**
- * Answers the caller while the handler goes on. To the handler nothing has been sent, so it gives its response as usual,
- * and a retry gets that. It goes nowhere but into the recording.
+ * Responds to the client while the handler keeps running. The handler sees an unsent response and writes to it as
+ * usual. That output is only recorded, so a retry can replay it.
  */
 export function sendInstead(target: ServerResponse, output: Output, answer: Answer): void {
   const spare = spareOf(target);
@@ -48,7 +48,7 @@ export function sendInstead(target: ServerResponse, output: Output, answer: Answ
   const emit = target.emit.bind(target) as (...args: unknown[]) => boolean;
   overlay(target, {
     finished: false,
-    // Loggers read the status when the answer has left, and must not see the handler's.
+    // Loggers read the status after the response is sent, and must not see the handler's status.
     emit(event: string, ...args: unknown[]) {
       if (event !== "finish" && event !== "close") return emit(event, ...args);
       const uncover = overlay(target, { statusCode: answer.status });

@@ -9,7 +9,7 @@ import type { BeginAsk, FinishAsk, TaskCommands } from "../../runs/commands/task
 import { createTaskReader, type InspectsLocks } from "../../runs/commands/task-reader.ts";
 import { beginOnceScript, finishOnceScript, forgetScript } from "./scripts.generated.ts";
 
-/** Creates the commands for the keys of `once`. They bring no code of jobs into a bundle. Does no I/O. */
+/** Creates the commands for `once` keys without pulling cron code into the bundle. Performs no I/O. */
 export function keyCommands(store: Store, namespace: string, locks?: InspectsLocks): TaskCommands {
   if (isCronStore(store)) return store.cronCommands(store, namespace, locks);
   const readTasks = createTaskReader(store, namespace, locks);

@@ -9,17 +9,17 @@ import { newerFormat } from "../../runs/commands/replies.ts";
 import type { BeginAsk, FinishAsk } from "../../runs/commands/task-commands.ts";
 import { acquireAndBeginScript, finishAndReleaseScript, withdrawStartScript } from "./scripts.generated.ts";
 
-/** One try of a call of `once` to start. `id` is the same in all repetitions of its request. */
+/** Identifies one start request from a `once` call. `id` stays the same across retries. */
 export type OnceCallId = Pick<BeginAsk, "task" | "id">;
 
 export type OnceBeginAsk = OnceCallId &
   Pick<BeginAsk, "lockAtMostForMs" | "keepForMs" | "fingerprint"> & {
     /**
-     * The attempt that the call has waited for, or 0 for none. The call gets that attempt's result even if the result is
-     * not kept for later calls.
+     * The attempt this call waited for, or 0 for none. The call gets that attempt's result even if it isn't kept for
+     * later calls.
      */
     readonly awaitedAttempt: number;
-    /** Whether the failure of that attempt ends the call. */
+    /** Whether that attempt's failure also ends this call. */
     readonly shareFailure: boolean;
   };
 
@@ -30,7 +30,7 @@ export interface Succeeded extends Pick<FinishAsk, "result" | "resultTypes" | "r
 export interface Failed {
   readonly state: "failed";
   readonly error: string;
-  /** JSON that describes the failure. The attempt has stored it in the place of a result. */
+  /** JSON describing the failure, stored in the result field. */
   readonly details: string | null;
 }
 
@@ -46,7 +46,7 @@ export type OnceFinishAsk = Pick<
   "task" | "state" | "result" | "resultTypes" | "remembered" | "error" | "keepForMs"
 > & { readonly attempt: number; readonly endedAt: number };
 
-/** The commands of `once` that travel with the grant and the release of its lock. */
+/** The `once` commands that piggyback on acquiring and releasing the lock. */
 export type OnceCommands = CarriedCommands<OnceCallId, OnceBeginAsk, OnceBeginReply, OnceFinishAsk>;
 
 /** A store that implements these commands itself. */

@@ -1,19 +1,19 @@
--- Returns what is known of a key of `once`. If that does not answer the call, it tries to take the key's
--- lock, and starts an attempt with the grant.
+-- Returns the stored outcome for a `once` key. If none applies to this call, tries to acquire the key's lock
+-- and start an attempt.
 --
--- KEYS  the five keys of the lock, then the task
--- ARGV  the five of the locks' acquire.lua, then see `args`
--- reply {{"skipped"}, answer}: the lock was not needed. The answer is
---         {"succeeded", 1 if the result is stored, result, its types}: it is remembered, or shared
+-- KEYS  the five lock keys, then the task
+-- ARGV  the five arguments of the locks' acquire.lua, then see `args`
+-- reply {{"skipped"}, answer}: the lock wasn't needed. The answer is
+--         {"succeeded", 1 if the result is stored, result, its types}: a kept or shared result
 --         | {"failed", error, its details}: the awaited attempt, or a later one
---         | {"mismatch"}: the key has another fingerprint
---         | {"newer"}: the record has a later version's format
---       | {the reply of acquire.lua, {"began", now, attempt, 1 if an earlier attempt was cut off}}
---       | {the reply of acquire.lua, {"stale"}}: granted, but the record has a later attempt
---       | {the reply of acquire.lua, {"busy", the holder's attempt, 1 if that is running}}
---       | a refusal of the lock's name, as from acquire.lua
+--         | {"mismatch"}: the key has a different fingerprint
+--         | {"newer"}: the record uses a newer format
+--       | {acquire.lua's reply, {"began", now, attempt, 1 if an earlier attempt was interrupted}}
+--       | {acquire.lua's reply, {"stale"}}: acquired, but the record has a later attempt
+--       | {acquire.lua's reply, {"busy", the holder's attempt, 1 if it's running}}
+--       | a rejection of the lock name, as in acquire.lua
 --
--- One step, to save round trips. If it is stopped after the grant, its repetition gets the same lease.
+-- Combined to save round trips. If the script is interrupted after acquiring, a retry gets the same lease.
 --@acknowledged beganWithLock
 local AcquireWith = require('locks.acquire-with')
 local Clock = require('locks.clock')
@@ -24,9 +24,9 @@ local args = {
   lock_at_most_ms = tonumber(ARGV[7]),
   keep_ms = tonumber(ARGV[8]),
   fingerprint = ARGV[9],
-  -- The number of the attempt that this call has been waiting for; 0 for none.
+  -- The attempt number this call is waiting for; 0 for none.
   awaited_attempt = tonumber(ARGV[10]),
-  -- Whether the call ends with that attempt's error, instead of running next.
+  -- Whether the call fails with that attempt's error instead of running next.
   shares_failure = ARGV[11] == '1',
 }
 
@@ -42,20 +42,20 @@ local function describe_result()
   return { 'succeeded', task.result_stored, task.result, Task.types_of_result(task) }
 end
 
--- What a call gets only because it has waited. Returns nil if there is nothing.
+-- Returns the outcome shared only with waiters, or nil.
 local function find_shared_answer()
   if Task.has_shared_result(task) then
     if Task.has_other_fingerprint(task, args.fingerprint) then return nil end
     return describe_result()
   end
-  -- It checks the error and not the state, since an attempt that threw after losing its lease is "abandoned".
+  -- Check the error, not the state: an attempt that threw after losing its lease is "abandoned".
   if not args.shares_failure or (task.error or '') == '' then return nil end
   return { 'failed', task.error, task.result or '' }
 end
 
 -- Returns nil if the call needs the lock.
 local function find_answer()
-  -- A repeated request goes on to the acquire, which returns its lease if that is still held.
+  -- A retried request proceeds to the acquire, which returns its lease if still held.
   if Task.is_running_for(task, args.call_id) then return nil end
   if Task.has_other_fingerprint(task, args.fingerprint) and not Task.is_free(task) then
     return { 'mismatch' }
@@ -67,7 +67,7 @@ end
 
 local function describe_holder()
   if task.state == 'running' then return { 'busy', task.attempts, 1 } end
-  -- The holder has not begun its attempt, which will be the next one.
+  -- The holder hasn't started its attempt, which will get the next number.
   return { 'busy', task.attempts + 1, 0 }
 end
 
@@ -81,13 +81,13 @@ local function begin(fence)
   }
   local attempt = Task.next_attempt(task, start)
   if Task.is_running_for(task, args.call_id) and fence >= task.fence then
-    -- The reply to an earlier request was lost, so the function has not run: it is still the same attempt.
+    -- An earlier reply was lost, so the function hasn't run and this is still the same attempt.
     attempt.attempts = task.attempts
     attempt.interrupted = task.interrupted
   elseif not Task.is_later_attempt(start, task) then
     return { 'stale' }
   elseif task.state == 'running' then
-    -- The previous attempt has crashed, and has no error to share.
+    -- The previous attempt crashed and has no error to share.
     attempt.error = ''
   end
   attempt.begun_by = Task.encode_begun_by(args.call_id, fence)

@@ -1,11 +1,11 @@
--- Starts an attempt at a key of `once` under a lease of its lock, or returns why it cannot. It is for clients
--- whose lock cannot carry work, as over the lock service. The others run acquire-and-begin.lua.
+-- Starts an attempt for a `once` key under a lease on its lock, or returns why it can't. Used by clients
+-- that can't piggyback on lock requests, such as over the lock service. Others run acquire-and-begin.lua.
 --
 -- KEYS  1 the task
 -- ARGV  see `args`
--- reply as from begin.lua, which does the same for a job
+-- reply same as begin.lua, the equivalent for jobs
 --
--- One step, so that only one of two concurrent calls starts an attempt.
+-- Atomic so that only one of two concurrent calls starts an attempt.
 --@acknowledged began
 local Clock = require('locks.clock')
 local Task = require('runs.task')
@@ -20,9 +20,9 @@ local args = {
   lock_at_most_ms = tonumber(ARGV[5]),
   keep_ms = tonumber(ARGV[6]),
   fingerprint = ARGV[7],
-  -- Without a lease: the client knows that the lock's holder is running this very task.
+  -- Without a lease: whether the client knows that the lock holder is running this exact task.
   held_for_task = ARGV[8] == '1',
-  -- Whether the call gives up if the lock is busy, and so needs to know when to come back.
+  -- Whether the call gives up if the lock is held, and so needs to know when to retry.
   final_if_busy = ARGV[9] == '1',
 }
 
@@ -34,7 +34,7 @@ local function report_start(attempt)
   return { 'began', now, attempt.attempts, '', 0, attempt.interrupted }
 end
 
--- A later lease of its lock proves that an attempt has ended. Without that, it counts until its deadline.
+-- A later lease on the same lock proves the attempt ended. Otherwise, assume it runs until its deadline.
 local function may_still_run()
   local caller_has_its_lock = args.fence > 0 and args.lock == task.lock
   return task.state == 'running' and not caller_has_its_lock and now < task.deadline
@@ -58,7 +58,7 @@ end
 local function answer_under_lease()
   if not Task.is_later_attempt(args, task) then return { 'stale', now } end
   if task.state == 'running' then
-    -- The previous attempt has crashed, and has no error to share.
+    -- The previous attempt crashed and has no error to share.
     Task.write(task, { state = 'abandoned', ended_at = now, error = '' })
     task.state, task.error = 'abandoned', ''
   end

@@ -1,13 +1,13 @@
--- Records how an attempt of `once` ended, releases its lease, and notifies the calls that wait.
+-- Records a `once` attempt's outcome, releases its lease, and notifies waiters.
 --
--- KEYS  the five keys of the lock, then the task
--- ARGV  see `lease`, `ending` and `channel`
+-- KEYS  the five lock keys, then the task
+-- ARGV  see `lease`, `ending`, and `channel`
 -- reply {1 if the lease was released, now or by an earlier execution, else 0; answer}, where the answer is
 --         "recorded"
---         | "stale": a later attempt has started, or another one has succeeded
---         | "newer": the record has a later version's format
+--         | "stale": a later attempt started, or another one succeeded
+--         | "newer": the record uses a newer format
 --
--- One step, to save a round trip. The record is written first: the next holder must find it.
+-- Combined to save a round trip. The record is written first because the next holder must see it.
 --@acknowledged recordedWithRelease
 local FastPath = require('locks.fast-path')
 local Form = require('locks.form')
@@ -26,7 +26,7 @@ local ending = {
   -- "succeeded", "failed" or "abandoned".
   state = ARGV[4],
   attempts = tonumber(ARGV[5]),
-  -- The client's estimate of the server's time, since TIME is billed.
+  -- The client's estimate of server time, because TIME is billed.
   ended_at = tonumber(ARGV[6]),
   result = ARGV[7],
   result_types = ARGV[8],
@@ -36,7 +36,7 @@ local ending = {
 }
 local channel = ARGV[12]
 
--- Attempts start only under this lock. So none has started since, and the record need not be read.
+-- Attempts only start under this lock, so no later one exists and the record doesn't need to be read.
 local function record_as_holder()
   local running_task = { key = task_key, state = 'running' }
   Task.record_ending(running_task, ending)
@@ -55,7 +55,7 @@ local function is_held(lock)
   return holder ~= nil and holder.fence == lease.fence
 end
 
--- For a repeated request, or a lease that was lost.
+-- Handles a retried request or a lost lease.
 local function record_unless_stale()
   local task = Task.read(task_key)
   if not task then return 'newer' end

@@ -1,11 +1,11 @@
--- Records the end of an attempt of `once`, or withdraws one that never ran. It is for an end that cannot
--- travel with the release of its lock. Any other goes to finish-and-release.lua.
+-- Records a `once` attempt's outcome, or withdraws an attempt that never ran. Used when the outcome can't
+-- piggyback on the lock release; otherwise, finish-and-release.lua is used.
 --
 -- KEYS  1 the task
--- ARGV  see `ending` and the two below it
--- reply as from finish.lua, which does the same for a job
+-- ARGV  see `ending` and the two locals below it
+-- reply same as finish.lua, the equivalent for jobs
 --
--- One step, so that an attempt cannot overwrite a later one.
+-- Atomic so that an attempt can't overwrite a later one.
 --@acknowledged recorded
 local Clock = require('locks.clock')
 local Once = require('once.once')
@@ -39,7 +39,7 @@ end
 ending.ended_at = task.ended_at
 if verdict == 'new' then
   ending.ended_at = now
-  -- The attempt counts even if its start has not arrived.
+  -- The attempt counts even if its start request hasn't arrived.
   ending.attempts = math.max(task.attempts, 1)
   Task.record_ending(task, ending)
 end

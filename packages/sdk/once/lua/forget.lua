@@ -1,12 +1,12 @@
--- Forgets the result and the fingerprint of a key of `once`, unless it is running.
+-- Clears a `once` key's result and fingerprint, unless the key is running.
 --
 -- KEYS  1 the task
--- ARGV  1 the id of the call  2 the fencing token of the attempt whose result is meant; 0 for any
+-- ARGV  1 the call ID  2 the fencing token of the attempt to clear; 0 for any
 -- reply {"forgotten" | "running", now}
---       | {"other", now}: the latest attempt is not the one that is meant
---       | {"newer", now}: the record has a later version's format
+--       | {"other", now}: the latest attempt isn't the specified one
+--       | {"newer", now}: the record uses a newer format
 --
--- One step, since an attempt could start between two.
+-- Atomic because an attempt could start between the check and the write.
 --@acknowledged forgotten
 local Clock = require('locks.clock')
 local Recent = require('locks.recent')
@@ -19,12 +19,12 @@ local now = Clock.now()
 local task = Task.read(KEYS[1])
 if not task then return { 'newer', now } end
 local forgotten_by = task.forgotten_by or Recent.EMPTY
--- A repeated request must not forget a later result.
+-- A retried request must not clear a later result.
 if Recent.has(forgotten_by, call_id) then return { 'forgotten', now } end
 if task.state == 'running' and now < task.deadline then return { 'running', now } end
 if task.state and task.state ~= 'idle' then
   if meant_fence > 0 and task.fence ~= meant_fence then return { 'other', now } end
-  -- The record stays, with a later round, so that delayed requests of the forgotten attempt are stale.
+  -- Keep the record and increment its round, so delayed requests from the cleared attempt are stale.
   Task.write(task, {
     state = 'idle',
     attempts = 0,

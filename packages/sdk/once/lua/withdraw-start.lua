@@ -1,12 +1,12 @@
--- Cancels the attempt that a call of `once` may have begun with acquire-and-begin.lua, although its function
--- never ran. The call has no reply, so it does not know the fencing token that finish-once.lua needs.
+-- Cancels an attempt that acquire-and-begin.lua may have started but whose function never ran. The caller
+-- got no reply, so it lacks the fencing token that finish-once.lua needs.
 --
 -- KEYS  1 the task
--- ARGV  1 the id of the call
+-- ARGV  1 the call ID
 -- reply 1
 --
--- One step, since another attempt could start between two. Token and round stay, so that a delayed request
--- is refused as stale.
+-- Atomic because another attempt could start between the check and the write. The token and round are kept
+-- so a delayed request is rejected as stale.
 local Task = require('runs.task')
 
 local call_id = ARGV[1]

@@ -4,23 +4,22 @@ import { invalid } from "../../core/errors.ts";
 /** How a call spends `maxRequests`. Without a limit, each share is `Infinity`. */
 export interface RequestBudget {
   readonly waiting: number;
-  /** The time over which the requests for waiting are spread in an outage. Default: the whole wait. */
+  /** The period over which waiting requests are spread during an outage. Default: the whole wait. */
   readonly outageMs?: number;
   readonly renewals: number;
-  /** Attempts within the call, the first one included. */
+  /** Attempts per call, including the first. */
   readonly rounds: number;
 }
 
-/** Ask, try the lock, read its holder, ask again, begin, list the job, finish, and release or note a failure. */
+/** Check, try the lock, read its holder, check again, begin, list the job, finish, and release or record a failure. */
 const FIXED_REQUESTS = 9;
-/** Begin, finish, and note a failure. */
+/** Begin, finish, and record a failure. */
 const REQUESTS_PER_RETRY = 3;
-/** A wait needs four requests to be notified. */
+/** A wait needs four requests to receive notifications. */
 const MIN_REQUESTS = FIXED_REQUESTS + 3 * 4;
-/** A lease is renewed after each third of its TTL. */
 const RENEWALS_PER_TTL = 3;
 
-/** Waiting, renewals and retries each get a third of what the fixed requests leave. */
+/** Splits what's left after the fixed requests equally among waiting, renewals, and retries. */
 export function splitBudget(maxRequests: number | undefined): RequestBudget {
   const total =
     maxRequests === undefined
@@ -31,9 +30,10 @@ export function splitBudget(maxRequests: number | undefined): RequestBudget {
 }
 
 /**
- * Returns a TTL whose renewals last for `lockAtMostForMs`: the given one, or else at least the default.
+ * Returns a TTL long enough for the renewal budget to cover `lockAtMostForMs`: `givenMs` if set, otherwise at least
+ * `defaultMs` (capped at `lockAtMostForMs`).
  *
- * @throws HoldfastError `invalid-argument` if the given one needs more renewals.
+ * @throws HoldfastError `invalid-argument` if `givenMs` needs too many renewals.
  */
 export function ttlWithin(
   { renewals }: RequestBudget,

@@ -5,8 +5,8 @@ import type { Plan } from "./plan.ts";
 type Work<Run, T> = (run: Run) => T | Promise<T>;
 
 /**
- * Runs a call of a task. The plan that `call` gets has a `signal` that also aborts when the client is closed. The errors
- * of the call get the task's lock, and those of the function stay as they are.
+ * Runs a task call with a plan whose `signal` also aborts when the client closes. Errors from the call are tagged with
+ * the task's lock; errors from `fn` are left unchanged.
  */
 export async function runCall<Planned extends Plan, Run, T, Result>(
   { open }: Pick<TaskContext, "open">,

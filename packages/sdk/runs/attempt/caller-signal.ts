@@ -2,8 +2,8 @@ import { abortWith, onAbort } from "../../core/abort.ts";
 import { closedLeaseOf, type LeaseState } from "../../core/lease/lease-state.ts";
 
 /**
- * Passes the option `signal` on to a run, until it is stopped. That may be the signal of a lease, which `close()` aborts
- * at once. The run still gets its time to finish: `close()` keeps that lease for it, and aborts it when the time is up.
+ * Forwards the `signal` option to a run until stopped. If it's a lease's signal, `close()` aborts it immediately, but
+ * the run still gets time to finish: `close()` keeps that lease and aborts the run at the deadline.
  */
 export function followCaller(signal: AbortSignal): { readonly signal: AbortSignal; stop(): void } {
   const followed = new AbortController();

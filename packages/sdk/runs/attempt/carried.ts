@@ -16,22 +16,21 @@ import type { Plan } from "./plan.ts";
 import { type EndRecord, type Finish, withdraw, withdrawSparingly } from "./record.ts";
 import { leaseOptions } from "./start.ts";
 
-// An attempt of `once` or of a job in two requests: its start travels with the grant, and its end with the release.
+// Runs a `once` or job attempt in two requests, piggybacking its start on the acquire and its end on the release.
 
-/** The database of a client whose locks can carry work. Others send a request for each step: see `start.ts`. */
+/** Returns the database if its locks support piggybacking. Other clients send one request per step (`start.ts`). */
 export function carryingDatabase({ database }: TaskContext): OwnDatabase | undefined {
   return database && carriesWork(database.locks) ? database : undefined;
 }
 
-/** The requests of one try to start. */
 interface CarriedStart<Reply> {
-  /** How long the try outlasts an outage. */
+  /** How long to keep retrying during an outage. */
   readonly patience: RunOptions;
   readonly send: AcquireWork<Reply>;
   readonly withdrawStart: (options: RunOptions) => Promise<unknown>;
 }
 
-/** Tries to take the task's lock, by a request that starts an attempt with the grant. Does not wait. */
+/** Tries to acquire the task's lock and start an attempt in one request. Doesn't wait. */
 export async function beginWithGrant<Reply>(
   context: TaskContext,
   { locks }: OwnDatabase,
@@ -57,7 +56,7 @@ export async function beginWithGrant<Reply>(
     mayCancel.resolve(true);
     return taken;
   } catch (error) {
-    // The store may have started the attempt all the same. The next call would take it for a crash.
+    // The store may have started the attempt anyway, which the next call would mistake for a crash.
     if (wasSent && isSparing && hasCode(error, "unavailable")) {
       context.background(withdrawSparingly(context.clock, plan.ttlMs, withdrawStart).then(mayCancel.resolve));
     } else {
@@ -68,14 +67,14 @@ export async function beginWithGrant<Reply>(
   }
 }
 
-/** Records the end of an attempt with the release of its lease, or else by `finishAlone`. */
+/** Records an attempt's outcome while releasing its lease, falling back to `finishAlone`. */
 export function finishWithRelease(
   lease: Lease,
   finishAlone: Finish,
   send: (record: EndRecord, ...release: ReleaseArguments) => Promise<FinishedWithRelease>,
 ): Finish {
   return (record, options) => {
-    // The function never ran, the lease is lost, or the function has released it.
+    // The function never ran, the lease was lost, or the function released it.
     if (record.state === "withdrawn" || lease.remainingMs() === 0) return finishAlone(record, options);
     return releaseWith(lease, (...release) => send(record, ...release));
   };

@@ -87,7 +87,7 @@ describe("the text of an error", () => {
   });
 });
 
-/** The text in front of a secret, the secret, and the text after it. */
+/** Each entry is [prefix, secret, suffix]. */
 const FORMS = [
   ["postgres://", "ann:SECRET", "@db.example:5432/shop"],
   ["redis://", ":a/b c@SECRET", "@db.example"],

@@ -1,41 +1,41 @@
-// Errors of HTTP clients and database drivers quote addresses and headers, and a stored error is shown to every operator.
-// Each pattern takes linear time, since a message may have any length.
+// Errors from HTTP clients and database drivers quote URLs and headers, and every operator can see stored errors. Each
+// pattern runs in linear time, because messages can be any length.
 
 const HIDDEN = "***";
 
 /**
- * Each matches a secret in a form that an ordinary sentence does not have. Its first group is the text in front of the
- * secret. That stays, like the text after the secret, which often has the reason for the failure.
+ * Each pattern matches a secret in a form that ordinary sentences don't use. The first group captures the text before
+ * the secret. That text is kept, as is the text after the secret, which often explains the failure.
  */
 const SECRETS = [
-  // The user of a URL. A password may have a slash that nobody has escaped, but digits after the colon are a port.
+  // URL credentials. A password may contain an unescaped slash, but digits after the colon are a port.
   /(:\/\/)(?:[^\s/?":[]*:(?!\d+\b|\s)(?:(?!:\/\/)[^@\n])*(?=@)(?:(?!:\/\/)\S)*|[^\s/?"]*)(?=@)/g,
-  // Telegram, Discord and Slack have their tokens in the path.
+  // Telegram, Discord, and Slack put tokens in the path.
   /(\/bot\d+:|\/api\/webhooks\/\d+\/|hooks\.slack\.com(?:\/\w+){1,4}\/)[\w-]+/g,
-  // A parameter of a URL or a form, a variable, or a part of a connection string.
+  // A URL or form parameter, an environment variable, or part of a connection string.
   /((?:password|pwd|secret|token|signature|(?:api|access|secret)[_-]?key|[?&#](?:code|appid|[\w-]{0,32}(?:key|sig|auth|jwt|pass|session|credential)))=)(?:"[^"]*"|'[^']*'|[^\s&;"]+)/gi,
-  // A quoted field of JSON, or of an object as Node prints it.
+  // A quoted field in JSON or in an object printed by Node.
   /((?:[{,]\s*|["'])[\w-]{0,32}(?:password|pwd|secret|token|(?:api|access|secret)[_-]?key|authorization|cookie)\\?["']?(?::| =>) ?(\\?["'])).*?(?=(?<!\\)\2(?!\w)|$)/gis,
-  // A header, unless a word follows, as in "Card authorization: declined". Fetch quotes a value that has a line break.
+  // A header, unless a plain word follows ("Card authorization: declined"). Fetch quotes values with line breaks.
   /(\b[Aa]uthorization: ?|\b[Bb]earer |-(?:[Kk]ey|KEY|[Tt]oken|TOKEN|[Ss]ecret): )(?:(?<=uthorization: ?)[A-Za-z-]{1,15} )?(?!(?:[A-Z]?[a-z_]{1,20}|[A-Z_]{1,20})(?![.:]?[\w+/=~-]))(?:(?<="Bearer )[^"]+|[\w+/.=:~-]{6,})/g,
-  // The word after "Invalid token: " has no digit, and stays.
+  // Requires a digit, so a plain word after "Invalid token: " is kept.
   /((?:password|secret|token|api_?key): )(?=[\w+/.=-]{0,64}\d)[\w+/.=-]{6,}/gi,
   /(\bcookie\W{1,6})[\w.-]{1,64}=[^\s"']*(?: [\w.-]{1,64}=[^\s"']*)*/gi,
-  // Drizzle ends its message with the values of a failed query.
+  // Drizzle appends the failed query's parameters to its message.
   /(Failed query: (?:(?!Failed query: ).)*?\nparams: ).*/s,
 ];
 
 const PLAIN_WORD = /^\(?(?:[A-Za-z][a-z]{0,15}(?:'[st])?|[A-Z]{2,5}|\d{1,5})\)?[.,:;!?]?$/;
-/** A password may consist of plain words, so nothing is kept after a label, a quote or an equals sign. */
+/** A password may consist of plain words, so everything after a label, quote, or equals sign is redacted. */
 const OPENS_VALUE =
   /pass(?:w|phrase)|pwd|secret|token|key|credential|authorization|bearer|cookie|params|["`=‘“]|'(?![st]$)/i;
 
-/** Replaces the secrets that an error's own message quotes in a known form. A secret in any other form is not found. */
+/** Redacts secrets in known formats from an error's own message. Other formats aren't detected. */
 export function hideSecrets(message: string): string {
   return SECRETS.reduce((text, pattern) => text.replace(pattern, `$1${HIDDEN}`), message);
 }
 
-/** Keeps only plain words, short numbers and the `known` words of a message that the application has not worded. */
+/** Keeps only plain words, short numbers, and `known` words from a message the app didn't write. */
 export function keepPlainWords(message: string, known: readonly string[]): string {
   const kept: string[] = [];
   let isValue = false;

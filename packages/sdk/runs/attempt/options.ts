@@ -9,32 +9,35 @@ import type { Plan } from "./plan.ts";
 const DEFAULT_RESULT_LENGTH = 8192;
 const MAX_RESULT_LENGTH = 1_000_000;
 
-/** The options that `cron.run` and `once` have in common. */
+/** Options shared by `cron.run` and `once`. */
 export interface CommonOptions {
   /**
-   * The longest that a call may hold the lock, retries included. Then `run.signal` aborts, and others may run. 1,000
-   * to 86,400,000 ms (24 h); default 3,600,000 (1 h).
+   * Maximum time a call can hold the lock, including retries. After that, `run.signal` aborts and other calls can run.
+   * Range: 1,000 to 86,400,000 ms (24 h). Default: 3,600,000 (1 h).
    */
   readonly lockAtMostForMs?: number;
   /**
-   * How long a crashed call blocks others. The lease is renewed while the function runs. 100 ms to `lockAtMostForMs`;
-   * default 30,000, or `lockAtMostForMs` if that is shorter.
+   * How long a crashed call blocks other calls. The lease is renewed while the function runs. Range: 100 ms to
+   * `lockAtMostForMs`. Default: 30,000, or `lockAtMostForMs` if that's shorter.
    */
   readonly ttlMs?: number;
   /**
-   * How long the function may continue after `run.signal` has aborted for a lost lease. Then the call rejects. 0 to
-   * 86,400,000 ms; default 5,000.
+   * How long the function can continue after a lost lease aborts `run.signal`, before the call rejects. Range: 0 to
+   * 86,400,000 ms. Default: 5,000.
    */
   readonly graceMs?: number;
-  /** The longest result to store, in characters of JSON. 0 to 1,000,000; default 8,192 for a job, 1,000,000 for `once`. */
+  /**
+   * Maximum result length to store, in JSON characters. Range: 0 to 1,000,000. Default: 8,192 for a job, 1,000,000 for
+   * `once`.
+   */
   readonly maxResultLength?: number;
   /**
-   * The most requests of this call, for platforms that limit them. Polls are spread over `waitMs`, the default `ttlMs`
-   * grows until its renewals fit, and there are fewer retries with `backoff`. Requests that are repeated after a fault,
-   * or that load a script, come on top. 21 to 1,000,000; default no limit.
+   * Maximum number of requests per call, for platforms that limit them. Polls are spread over `waitMs`, `ttlMs` (unless
+   * you set it) grows until its renewals fit, and `backoff` makes fewer retries. Requests that are retried after a
+   * failure or that load a script don't count toward the limit. Range: 21 to 1,000,000. Default: unlimited.
    */
   readonly maxRequests?: number;
-  /** Cancels a wait, which rejects with the signal's reason, and aborts `run.signal`. */
+  /** Cancels a wait, rejecting with the signal's reason, and aborts `run.signal`. */
   readonly signal?: AbortSignal;
 }
 
@@ -51,7 +54,7 @@ const MIN_TTL_MS = 100;
 const DEFAULT_TTL_MS = 30_000;
 const DEFAULT_GRACE_MS = 5000;
 
-/** Checks the options that `once` has, too. The rest of the plan is that of `once`. */
+/** Validates the options that jobs share with `once`. The remaining plan fields get the values `once` uses. */
 export function parsePlan(
   task: Task,
   given: CommonOptions & { keepForMs: number; waitMs?: number; lockAtLeastForMs?: number },

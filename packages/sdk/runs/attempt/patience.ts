@@ -3,12 +3,15 @@ import { LAST_TRY_MS } from "../../core/store/schedule.ts";
 import type { RunOptions } from "../../core/store/store.ts";
 import type { Plan } from "./plan.ts";
 
-/** Many schedulers deliver only once, so a job outlasts an outage at its start even if it waits for no other run. */
+/**
+ * Many schedulers only deliver once, so a job retries its start during an outage even if it doesn't wait for other
+ * runs.
+ */
 export const JOB_START_MS = 10_000;
-/** A job with `attempts: 1` is the least likely to be delivered again, so it tries for 30 seconds in all. */
+/** A job with `attempts: 1` is the least likely to be redelivered, so it retries for 30 seconds total. */
 const ONLY_START_MS = 30_000 - LAST_TRY_MS;
 
-/** The options of a request that is of use for `leftMs` more. It is repeated for one TTL at most, within `maxRequests`. */
+/** Options for a request that stays useful for `leftMs`. It's retried for up to one TTL, within `maxRequests`. */
 export function patienceFor({ ttlMs, budget }: Plan, leftMs: number): RunOptions {
   if (leftMs <= 0) return {};
   const patienceMs = Math.min(leftMs, ttlMs);
@@ -20,7 +23,7 @@ export function patienceFor({ ttlMs, budget }: Plan, leftMs: number): RunOptions
   };
 }
 
-/** Begins the wait of a call. The returned function gives the options of a request that is sent during that wait. */
+/** Starts a call's wait. The returned function supplies options for requests sent during that wait. */
 export function beginWait(clock: Clock, plan: Plan): () => RunOptions {
   const { ask, waits, waitMs } = plan;
   const startMs = ask.attempts === 1 ? ONLY_START_MS : JOB_START_MS;

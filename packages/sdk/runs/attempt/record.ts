@@ -8,14 +8,14 @@ import type { FinishAsk, FinishReply } from "../commands/task-commands.ts";
 import type { TaskContext } from "../context.ts";
 import type { Plan } from "./plan.ts";
 
-/** How an attempt ended. */
 export type EndRecord = Pick<FinishAsk, "state" | "result" | "resultTypes" | "remembered" | "error"> &
   Partial<Pick<FinishAsk, "keepForMs">>;
 
 /**
- * Sends one request that records the end of an attempt.
+ * Sends one request that records an attempt's outcome.
  *
- * @param beforeRelease - A request that also releases the lease may pass its answer to this, before the event `released`.
+ * @param beforeRelease - A request that also releases the lease may call this with its reply before the `released`
+ * event.
  */
 export type Finish = (
   record: EndRecord,
@@ -26,30 +26,29 @@ export type Finish = (
 const NO_RESULT: Omit<EndRecord, "state"> = { result: null, remembered: true, error: null };
 export const WITHDRAWN: EndRecord = { ...NO_RESULT, state: "withdrawn" };
 
-/** What a `FinishAsk` has besides the `EndRecord`. */
+/** The `FinishAsk` fields that `EndRecord` doesn't cover. */
 export function describeAttempt({ host }: TaskContext, { ask }: Plan, fence: number, round: number) {
   const { task, keepForMs, lockAtMostForMs, metadata } = ask;
   return { task, fence, round, keepForMs, lockAtMostForMs, host, metadata };
 }
 
-/** Returns the `finish` command for one attempt. */
 export function finishCommand(context: TaskContext, plan: Plan, fence: number, round: number): Finish {
   const attempt = describeAttempt(context, plan, fence, round);
   return async (record, options) => (await context.commands.finish({ ...attempt, ...record }, options)).state;
 }
 
 export interface RecordedEnd {
-  /** `undefined` without an answer. */
+  /** `undefined` if the store didn't respond. */
   readonly state: FinishReply["state"] | undefined;
-  /** Whether the store refused the size of the result, so that the end was sent without it. */
+  /** Whether the store rejected the result as too large, so the outcome was resent without it. */
   readonly wasTooLarge: boolean;
 }
 
 const UNANSWERED: RecordedEnd = { state: undefined, wasTooLarge: false };
 
 /**
- * Records how an attempt ended. If the store does not answer soon, the caller gets its result, and the request is
- * repeated in the background for one TTL. The lease is kept meanwhile, so that no other call runs the function again.
+ * Records an attempt's outcome. If the store doesn't respond promptly, the caller gets its result while the request is
+ * retried in the background for one TTL. The lease is held meanwhile so no other call reruns the function.
  */
 export async function recordEnd(
   { clock, background }: TaskContext,
@@ -66,7 +65,7 @@ export async function recordEnd(
   return UNANSWERED;
 }
 
-/** Never rejects. Its timers keep a Node process alive, since a run that is not recorded would run again. */
+/** Never rejects. Its timers keep Node alive, because an unrecorded run would run again. */
 async function sendEnd(clock: Clock, forMs: number, finish: Finish, record: EndRecord): Promise<RecordedEnd> {
   try {
     return {
@@ -82,10 +81,10 @@ async function sendEnd(clock: Clock, forMs: number, finish: Finish, record: EndR
   }
 }
 
-/** An attempt that never ran has no lease of its own to go by, so this is the default length of one. */
+/** An attempt that never ran has no lease to go by, so this uses the default TTL. */
 const WITHDRAW_FOR_MS = 30_000;
 
-/** Cancels, in the background, an attempt that the store may have started although the function never ran. */
+/** Cancels an attempt in the background if the store may have started it but the function never ran. */
 export function withdraw(
   { clock, background }: TaskContext,
   send: (options: RunOptions) => Promise<unknown>,
@@ -100,8 +99,8 @@ export function withdraw(
 const FIRST_PAUSE_MS = 1000;
 
 /**
- * Like `withdraw`, for a job with few requests: a Worker has 50 for all that it does, and each delivery meets an outage
- * anew. The pauses double until the lease would have expired. Returns whether the store has answered.
+ * Like `withdraw`, for jobs with a small request budget: a Worker gets 50 requests total, and every delivery hits the
+ * outage again. Delays double until the lease would have expired. Returns whether the store responded.
  */
 export async function withdrawSparingly(
   clock: Clock,
@@ -120,7 +119,10 @@ export async function withdrawSparingly(
   }
 }
 
-/** That lasts for the rest of the day or month. A full database, which may stop a script halfway, can pass sooner. */
+/**
+ * An exhausted quota lasts the rest of the day or month. A full database, which may stop a script partway, can recover
+ * sooner.
+ */
 function isPlanUsedUp(error: unknown): boolean {
   return hasCode(error, "refused") && error.reason === "quota" && !(error instanceof UnacknowledgedError);
 }

@@ -13,20 +13,20 @@ export type Refusal = Exclude<BeginReply, { state: "began" }>;
 
 export type Began = StartedAttempt & { readonly state: "began"; readonly previousAt: number | null };
 
-/** The `begin` requests of one call. With `isFinal`, the call ends with a refusal, so the history records it. */
+/** One call's `begin` requests. With `isFinal`, a rejection ends the call, so the history records it. */
 export interface StartRequests {
   /**
-   * Asks before the lock is taken. A duplicate that took the lock only to learn that it has nothing to do would make
-   * another occurrence give way.
+   * Checks the task before acquiring the lock. Otherwise, a duplicate could acquire the lock with nothing to do and
+   * displace another occurrence.
    */
   askOnArrival(): Promise<Refusal>;
-  /** Asks while another client holds the lock. `isHeldForTask`: it holds it for this very task. */
+  /** Checks the task while another client holds the lock. `isHeldForTask` means it's held for this exact task. */
   askWhyBusy(isHeldForTask: boolean, isFinal: boolean): Promise<Refusal>;
-  /** The options of a request that is sent now, while the call may still wait. */
+  /** Options for a request sent now, while the call can still wait. */
   whileWaiting(): RunOptions;
-  /** What a request under a lease says, besides which attempt it is for. */
+  /** The fields of a request sent under a lease, except those identifying the attempt. */
   describe(isFinal: boolean): Omit<BeginAsk, "fence" | "round">;
-  /** Starts an attempt under this lease, or returns why it cannot. `send` replaces the command `begin`. */
+  /** Starts an attempt under this lease, or returns why it can't. `send` overrides the `begin` command. */
   begin(
     lease: Lease,
     round: number,
@@ -61,7 +61,7 @@ export function createStartRequests(context: TaskContext, plan: Plan): StartRequ
       askWithoutLease({
         held: false,
         ends: { running: false, busy: false },
-        // A call that queues would outwait the time between two starts, so it is measured between arrivals, too.
+        // A queued call would simply wait out the minimum interval between starts, so enforce it on arrival too.
         lockAtLeastForMs: waits.busy ? ask.lockAtLeastForMs : 0,
       }),
     askWhyBusy: (held, isFinal) => askWithoutLease({ held, ends: endsIf(isFinal), lockAtLeastForMs: 0 }),
@@ -76,7 +76,7 @@ export function createStartRequests(context: TaskContext, plan: Plan): StartRequ
         const { attempt, previousAt, interrupted = false } = reply;
         return { state: "began", lease, attempt, previousAt, interrupted, finish };
       } catch (error) {
-        // The store may have started the attempt all the same. It would count, although the function never ran.
+        // The store may have started the attempt anyway, and it would count even though the function never ran.
         withdraw(context, (options) => finish(WITHDRAWN, options));
         // `close()` also ends the lease, but `lost` would wrongly tell the caller that its function ran.
         signal?.throwIfAborted();
@@ -87,9 +87,9 @@ export function createStartRequests(context: TaskContext, plan: Plan): StartRequ
 }
 
 /**
- * The options with which a task's lock is acquired.
+ * Returns the options for acquiring a task's lock.
  *
- * @param patience - For a try that does not queue: how long it outlasts an outage.
+ * @param patience - How long a request that doesn't queue keeps retrying during an outage.
  */
 export function leaseOptions({ ask, ttlMs, signal }: Plan, patience: RunOptions = {}): WithPatience {
   return {
@@ -101,7 +101,7 @@ export function leaseOptions({ ask, ttlMs, signal }: Plan, patience: RunOptions 
   };
 }
 
-/** Only a server whose clock was set back refuses a new lease as stale, and no more than twice. */
+/** A server only rejects a new lease as stale if its clock was set back, and at most twice. */
 export const MAX_STALE_LEASES = 3;
 
 export function mismatchError({ lockName }: Plan): HoldfastError {

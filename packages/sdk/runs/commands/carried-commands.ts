@@ -9,17 +9,17 @@ import type { Reply, RunOptions } from "../../core/index.ts";
 import { newerFormat } from "./replies.ts";
 import type { FinishReply } from "./task-commands.ts";
 
-/** The reply to an end that travels with the release. */
+/** The reply to a combined finish and release. */
 export type FinishedWithRelease = ReleasedWith<FinishReply["state"]>;
 
 /**
- * The commands of a task that travel with the grant and the release of its lock. Repeating one changes nothing. `once`
- * and jobs each have their own requests and replies.
+ * Idempotent task commands that piggyback on acquiring and releasing the lock. `once` and jobs each have their own
+ * request and reply types.
  */
 export interface CarriedCommands<Call, Start extends Call, Started, End> {
   acquireAndBegin(ask: Start, ...acquire: AcquireArguments): Promise<AcquiredWith<Started>>;
   finishAndRelease(ask: End, ...release: ReleaseArguments): Promise<FinishedWithRelease>;
-  /** Cancels the attempt that a call without a reply may have begun. */
+  /** Cancels the attempt that a call may have started without receiving a reply. */
   withdrawStart(call: Call, options: RunOptions): Promise<unknown>;
 }
 

@@ -2,20 +2,20 @@ import type { RunOptions, Store } from "../../core/index.ts";
 import type { BeginAsk, BeginReply, CronCommands, Reopened, Task } from "./task-commands.ts";
 import type { InspectsLocks } from "./task-reader.ts";
 
-/** A store that implements the commands of jobs and `once` itself, as a `CommandStore` does for locks. */
+/** A store that implements the job and `once` commands itself, as `CommandStore` does for locks. */
 export interface CronStore extends Store {
   cronCommands(store: Store, namespace: string, locks: InspectsLocks | undefined): CronStoreCommands;
 }
 
 export interface StoreBeginAsk extends BeginAsk {
   /**
-   * How long a job is listed after this run, at least. The caller reads that from the schedule, so that a Worker which
-   * only takes locks needs no parser of schedules. A key of `once` has none.
+   * Minimum time a job stays listed after this run. The caller derives it from the schedule, so a Worker that only
+   * handles locks doesn't need the schedule parser. Not set for `once` keys.
    */
   readonly listedMs?: number;
 }
 
-/** Such a store has every command. */
+/** A `CronStore` must implement every command. */
 export interface CronStoreCommands extends Required<Omit<CronCommands, "reopen">> {
   begin(ask: StoreBeginAsk, options: RunOptions): Promise<BeginReply>;
   reopen(ask: Task & { readonly force: boolean }, options: RunOptions): Promise<Reopened>;

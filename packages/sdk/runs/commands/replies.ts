@@ -55,7 +55,7 @@ export function decodeBegin(reply: Reply): BeginReply {
   }
 }
 
-/** Whether the reply says that an attempt has started whose job may be missing from the job list. */
+/** Whether an attempt started but its job may be missing from the job list. */
 export function isUnlisted(reply: Reply): boolean {
   const [state, , , , unlisted] = list(reply);
   return state === "began" && unlisted === 1;
@@ -93,7 +93,7 @@ const TASK_STATES = ["running", "succeeded", "failed", "abandoned", "idle"] as c
 export interface FoundTask {
   readonly record: TaskRecord;
   readonly runId: string;
-  /** The fencing token of that run, and the lock that it holds. */
+  /** That run's fencing token and lock. */
   readonly fence: number;
   readonly lock: TaskLock;
   readonly once: OnceDetails;
@@ -137,7 +137,7 @@ function decodeTask(fields: readonly Reply[], now: number): FoundTask | null {
   };
 }
 
-/** The record of a job. `unknown`: a later version wrote it, in a format that this one cannot read. */
+/** A job's record. `unknown` means a newer version wrote it in a format this one can't read. */
 export type FoundJob = JobHistory & { readonly job: string; readonly unknown: boolean };
 
 export function decodeHistories(reply: Reply, jobs: readonly string[]): FoundJob[] {
@@ -176,7 +176,7 @@ const SKIP_REASONS: readonly SkipReason[] = ["succeeded", "running", "too-soon",
 const RUN =
   /^(running|succeeded|failed|abandoned|skipped)(?::([a-z-]+))? (\d+) (\d+) (\d+) (\d+) (\d+|-) (.*)$/s;
 
-/** Details of a run that its client provides, stored as JSON. */
+/** Client-provided run details, stored as JSON. */
 export interface RunDetails {
   readonly occurrence: string;
   readonly host: string | null;
@@ -184,7 +184,7 @@ export interface RunDetails {
   readonly error: string | null;
 }
 
-/** Returns `undefined` for an invalid run, or one of a later format, so that the other runs are still shown. */
+/** Returns `undefined` for a run that's invalid or in a newer format, so other runs can still be shown. */
 function decodeRun(job: string, id: string, line: string): RunRecord | undefined {
   const [, state, why, attempt, fence, started, ended, scheduled, json] = RUN.exec(line) ?? [];
   const details = json === undefined ? undefined : decodeDetails(json);
@@ -222,7 +222,7 @@ function maybeText(value: Reply | undefined): string | null {
   return value === null || value === undefined || value === "" ? null : text(value);
 }
 
-/** A whole number, also as text: that is how hashes store it. */
+/** Decodes an integer, including the string form that hashes store. */
 function whole(value: Reply | undefined): number {
   return decodeWhole(typeof value === "string" && value !== "" ? Number(value) : value);
 }
@@ -231,7 +231,7 @@ function maybeWhole(value: Reply | undefined): number | null {
   return value === null || value === "" || value === undefined ? null : whole(value);
 }
 
-/** The error for a record in a later format. Such a record is never changed. */
+/** The error for a record in a newer format. Such records are never modified. */
 export function newerFormat(): HoldfastError {
   return writtenByNewerVersion("this");
 }

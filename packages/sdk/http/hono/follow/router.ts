@@ -1,10 +1,10 @@
 import type { Context, Next } from "hono";
 import type { RouterRoute } from "hono/types";
 
-/** A middleware or a handler, and its route, as the router keeps them for all requests. */
+/** A middleware or handler and its route. The router shares these entries across requests. */
 export type RouterEntry = [call: (c: Context, next: Next) => unknown, route: RouterRoute];
 
-/** `hono/route` cannot be used: it has only copies, and each copy of Hono has its own symbol for the match. */
+/** `hono/route` won't work here: it only returns copies, and each copy of Hono has its own symbol for the match. */
 export function matchedEntries({ req }: Context): readonly RouterEntry[] {
   const request = req as unknown as Record<symbol, unknown>;
   for (const key of Object.getOwnPropertySymbols(Object.getPrototypeOf(req))) {

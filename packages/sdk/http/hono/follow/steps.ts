@@ -6,16 +6,16 @@ import { runMounted } from "./mounted.ts";
 import { matchedEntries, type RouterEntry } from "./router.ts";
 import { beginRun, noteEnd, noteError, type Step, type StepRun } from "./step-run.ts";
 
-// How the middleware follows a request through Hono. A step is a middleware or a handler that matches the request.
+// Tracks a request through Hono. A step is a middleware or handler that matches the request.
 //
-// `await next()` does not say that the handler has ended: `timeout()` answers while it goes on, and Hono drops the
-// response that it gives later. Hono has no hook for that. So the later steps are wrapped where the router keeps them,
-// once. The wrapper only calls the step, unless a request has an observer.
+// `await next()` can resolve before the handler finishes: `timeout()` responds while the handler keeps running, and
+// Hono discards the handler's late response. Hono has no hook for this, so later steps are wrapped once, inside the
+// router. The wrapper just calls the step unless the request has an observer.
 
 export interface StepObserver {
-  /** A step, or a call of its `next`, has begun. Returns the function to call at its end. */
+  /** Called when a step or its `next` call starts. Returns a function to call when it ends. */
   open(run?: StepRun): () => void;
-  /** Whether a middleware in between has answered while the work goes on. */
+  /** Whether an intermediate middleware responded while the handler was still running. */
   isAnsweredEarly(): boolean;
 }
 
@@ -23,10 +23,10 @@ const wrapped = new WeakSet<RouterEntry>();
 const observers = new WeakMap<Context, readonly StepObserver[]>();
 
 /**
- * Reports each step of this request after the current one to the observer.
+ * Reports this request's remaining steps to the observer.
  *
- * @returns the run of the current step.
- * @throws HoldfastError `invalid-argument` if this version of Hono keeps its steps in another way.
+ * @returns the current step's run.
+ * @throws HoldfastError `invalid-argument` if this Hono version stores its steps differently.
  */
 export function observeLaterSteps(c: Context, observer: StepObserver): StepRun {
   const entries = matchedEntries(c);
@@ -61,12 +61,12 @@ async function runStep(c: Context, [call, { handler }]: RouterEntry, next: Next)
   }
 
   return observed(async () => {
-    // A call of `next` outlasts the next step, until `onError` has answered its error.
+    // A `next` call outlives the next step: it stays pending until `onError` has handled that step's error.
     const result = await runWithOwnHeaders(c, callStep, () => observed(next)).catch((error: unknown) => {
       noteError(c, run, error);
       throw error;
     });
-    // A mounted step always returns `c.res`. After an early answer, that is not the response of a step that has none.
+    // A mounted step always returns `c.res`. After an early response, that may not be the step's own.
     const own = isMounted ? undefined : result;
     if (!run.response && (own || !all.some((observer) => observer.isAnsweredEarly())))
       noteEnd(c, run, own, errorBefore);
@@ -79,7 +79,7 @@ function describeStep(c: Context): Step {
   return { isLast: !current || !later.some(([, route]) => covers(current[1], route)) };
 }
 
-/** Whether a route matches every request that another one does. Both match the current request. */
+/** Whether the first route matches every request that `other` does. Both match the current request. */
 function covers({ method, path }: RouterRoute, other: RouterRoute): boolean {
   if (method !== "ALL" && method !== other.method) return false;
   if (other.path.endsWith("*") && !path.endsWith("*")) return false;

@@ -1,8 +1,8 @@
--- What only the keys of `once` need.
+-- Helpers specific to `once` keys.
 
 local Once = {}
 
--- The user may have no right to the channel. Waiters then find the result by polling.
+-- The Redis user may lack permission for the channel. Waiters then find the result by polling.
 function Once.notify_waiters(channel)
   redis.pcall('PUBLISH', channel, 'ask')
 end
