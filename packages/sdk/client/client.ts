@@ -6,7 +6,7 @@ import type { Locks } from "../core/index.ts";
  */
 export interface Client extends Locks, AsyncDisposable {
   /**
-   * Marks this client's leases as lost (`taken`) and releases them, except those serialized to JSON for adoption.
+   * Marks this client's leases as lost (`taken`) and releases them, except those that were serialized to JSON.
    * Pending waits continue. Rejects with `unavailable` if the service doesn't respond; the leases then expire.
    */
   releaseAll(): Promise<void>;
@@ -15,13 +15,13 @@ export interface Client extends Locks, AsyncDisposable {
    * `invalid-argument`, and watched locks become `unknown`. Call it on sign-out, and create a new client for the next
    * user.
    *
-   * Running callbacks can finish until the `until` signal aborts. Leases serialized to JSON are left to their adopters.
-   * Calling it again has no effect.
+   * Running callbacks get time to finish, until the `until` signal aborts. Leases serialized to JSON are left to their
+   * adopters. Calling it again has no effect.
    */
   close(options: { readonly until?: AbortSignal | undefined }): Promise<void>;
   /**
-   * Without `until`, only callbacks whose results are stored (as with `once`) can finish, within 4 seconds. `await
-   * using` calls this overload.
+   * Without `until`, only callbacks whose results are stored (as with `once`) can finish, within 4 seconds.
+   * `await using` calls this overload.
    */
   close(): Promise<void>;
 }

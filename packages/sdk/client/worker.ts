@@ -14,7 +14,7 @@ type FromWorker =
   | { readonly end: true };
 
 interface ToWorker {
-  /** The page is being hidden or frozen, so release everything. */
+  /** The page received `pagehide`, so release everything. */
   readonly lost?: true;
   /** True until another message reports that the page is back. */
   readonly isLeft?: boolean;

@@ -144,7 +144,7 @@ export function elapsedMs(clock: Clock, from: Instant): number {
   return Math.max(clock.now() - from.now, wallTime(clock) - from.wall);
 }
 
-/** The maximum drift between the local and server clocks that leases tolerate. */
+/** The maximum difference between the local and server clock rates that leases tolerate. */
 const DRIFT = 0.01;
 /** Allows 1 ms for the server, which counts whole milliseconds, and 1 ms for local timers. */
 const ROUNDING_MS = 2;

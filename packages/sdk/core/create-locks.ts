@@ -62,7 +62,7 @@ export interface Locks extends Mutexes {
   acquireAll(names: readonly string[], options?: AcquireOptions): Promise<Lease>;
   /**
    * Reads and writes arbitrary keys under one or more locks, replacing `WATCH`, `MULTI`, and `EXEC`. The reads run when
-   * the locks are acquired, and `fn` receives their replies. The writes that `fn` returns run atomically with the
+   * the locks are acquired, and `fn` receives their replies. The writes that `fn` returns run in one step with the
    * release, and only if the lease is still held. This takes two round trips if the locks are free. `fn` runs once, and
    * no write is applied twice. Unlike `WATCH`, it only protects against writers that acquire one of the same locks.
    *

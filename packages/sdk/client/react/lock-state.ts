@@ -7,7 +7,7 @@ export type LockState =
   | { readonly status: "idle"; readonly reason?: "inactivity" }
   /**
    * In the queue. `position` starts at 1, and `freeInMs` is the current lease's remaining time. Both are missing during
-   * server rendering and until the service responds, when the lock could be either free or held.
+   * server rendering and until the service responds. While they're missing, the lock could be free or held.
    */
   | { readonly status: "waiting"; readonly position?: number; readonly freeInMs?: number }
   /** The service is unreachable. The hook keeps retrying and recovers automatically. */

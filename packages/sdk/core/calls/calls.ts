@@ -16,8 +16,8 @@ import type { ClientContext } from "./context.ts";
 import { parseRelease, runToEnd, runUnder } from "./run-under.ts";
 
 /**
- * The three methods for acquiring a lock. Arguments are validated before any request is sent. `Wait` stands for {@link
- * AcquireOptions}, and `Try` for {@link TryAcquireOptions}.
+ * The three methods for acquiring a lock. Arguments are validated before any request is sent. `Wait` stands for
+ * {@link AcquireOptions}, and `Try` for {@link TryAcquireOptions}.
  */
 export interface LockVerbs<
   Wait extends AcquireOptions = AcquireOptions,

@@ -86,8 +86,8 @@ export async function endLeases(
 
   const letFinish = () =>
     keepOnly((lease) => lease.openWork > 0 || lease.followers.size > 0, { isTimeUp: false });
-  // Closing an earlier client may have exhausted `until`, in which case callbacks aren't asked to stop until the
-  // deadline.
+  // Closing an earlier client may have exhausted `until`, so the deadline can pass before a callback is even asked to
+  // stop. Such a callback still gets CLEAN_UP_MS.
   const cleansUp = (lease: LeaseState) =>
     lease.storesResult || (lease.openWork > 0 && clock.now() < started + CLEAN_UP_MS);
   const letCleanUp = () => keepOnly((lease) => cleansUp(lease) || isWriting(lease), { isTimeUp: true });

@@ -1,8 +1,8 @@
 import type { Reply } from "../store/store.ts";
 
-// Rules for which replies depend on a write that must survive failover to a replica. A script selects its rule with a
-// "--@acknowledged <rule>" line. Scripts without a rule don't need durability: if a release or cancellation is lost,
-// the state expires anyway, and the other scripts only read.
+// Each rule decides whether a reply depends on a write that must survive failover to a replica. A script selects its
+// rule with a "--@acknowledged <rule>" line. Scripts without a rule don't need durability: if a release or cancellation
+// is lost, the state expires anyway, and the other scripts only read.
 
 type Rule = (reply: Reply, args: readonly string[]) => boolean;
 

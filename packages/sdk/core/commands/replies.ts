@@ -66,7 +66,7 @@ export interface HolderReply {
   readonly weight: number;
   readonly mode: LeaseMode;
   readonly metadata: Json | undefined;
-  /** When the lease was last extended, if ever. With more than 8 holders, only the newest report this. */
+  /** When the lease was last extended, if ever. With more than 8 holders, it's only known for the newest ones. */
   readonly renewedAt?: number | undefined;
 }
 
