@@ -35,15 +35,16 @@ const SPREAD = { tries: 8, overMs: 4500 };
 
 /**
  * Resolves to `true` for the first call with a key, and `false` for all other calls within `forMs`. Later calls don't
- * extend the window. The key is never released, so failed work isn't retried. Use `once` or a job if you need retries.
+ * extend the window. The key isn't released before then, so failed work isn't retried. Use `once` or a job if you need
+ * retries.
  *
  * Sends one request. If the reply is lost, the request is retried and the first call still gets `true`. The key is
  * independent of any lock or `once` key with the same name.
  *
  * @param key - 1 to 400 UTF-16 code units.
- * @throws HoldfastError `invalid-argument` before any request is sent, including for a quorum; `unavailable` if the
- * store doesn't respond within 5 seconds; `refused` if it rejects the request, such as when its quota is exceeded;
- * `unauthorized` for invalid credentials. After `unavailable`, the call may have claimed the key.
+ * @throws HoldfastError `invalid-argument` before any request is sent, including if the store is a quorum;
+ * `unavailable` if the store doesn't respond within 5 seconds; `refused` if it rejects the request, such as when its
+ * quota is exceeded; `unauthorized` for invalid credentials. After `unavailable`, the call may have claimed the key.
  * @example
  * ```ts
  * if (await isFirst(`reminder:${order.id}`, { forMs: 86_400_000 })) console.log("Sending the reminder.");

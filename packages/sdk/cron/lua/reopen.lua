@@ -5,7 +5,8 @@
 -- reply {"reopened" | "succeeded" | "running" | "unknown", now}
 --       | {"newer", now}: a newer version wrote the record
 --
--- Must be atomic, or an attempt could start midway. The record is kept so that delayed requests are still rejected.
+-- Must be atomic, or an attempt could start midway. The record is kept so that delayed requests are still
+-- rejected.
 local Clock = require('locks.clock')
 local Form = require('locks.form')
 local Job = require('jobs.job')
@@ -27,8 +28,8 @@ if task.state == 'running' then
 end
 local reopened = { state = 'idle', attempts = 0, result = '', result_types = '' }
 reopened.interrupted = Form.flag(Task.was_interrupted(task))
--- Advancing the round makes a duplicate report of that success stale, so it can't close the task again. An attempt that
--- hasn't succeeded keeps its round, because it may still report success.
+-- Advancing the round makes a duplicate report of that success stale, so it can't close the task again. An
+-- attempt that hasn't succeeded keeps its round, because it may still report success.
 if task.state == 'succeeded' then reopened.round = task.round + 1 end
 Task.write(task, reopened)
 return { 'reopened', now }

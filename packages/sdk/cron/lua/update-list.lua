@@ -26,8 +26,8 @@ local function add_names(names)
   return redis.call('ZADD', names_key, unpack(scored_members))
 end
 
--- A job's keys expire, but its list entry can't. Checking several existing names for each new one keeps the list
--- proportional to the number of live jobs, even if nobody reads it.
+-- A job's keys expire, but its list entry can't. Checking several existing names for each new one keeps the
+-- list proportional to the number of live jobs, even if nobody reads it.
 local function pick_names_to_check(new_name)
   -- Member 0 is the placeholder.
   local count = redis.call('ZCARD', names_key) - 1

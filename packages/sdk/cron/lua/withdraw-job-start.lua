@@ -1,5 +1,5 @@
--- Cancels an attempt that acquire-and-begin-job.lua may have started, but whose function never ran. The caller got no
--- reply, so it doesn't know the fencing token that finish.lua needs.
+-- Cancels an attempt that acquire-and-begin-job.lua may have started, but whose function never ran. The
+-- caller got no reply, so it doesn't know the fencing token that finish.lua needs.
 --
 -- KEYS  same as finish.lua
 -- ARGV  1 call ID  2 keepForMs  3 lockAtMostForMs

@@ -26,8 +26,8 @@ const UNKNOWN_MS = 30_000;
  *
  * - 200: The occurrence succeeded.
  * - 503: This delivery was skipped, but its occurrence hasn't succeeded. Either it's running elsewhere and may still
- *   fail, or another occurrence is running. Because schedulers retry only a few times, `Retry-After` is when it's
- *   certain to be able to start, based on `lockAtMostForMs`.
+ *   fail, or another occurrence is running. Because schedulers retry only a few times, `Retry-After` is long enough
+ *   that the run is sure to be able to start. It depends on `lockAtMostForMs`.
  * - 409: This delivery doesn't match a scheduled time, and was skipped because the latest scheduled run succeeded.
  * - 500: `failed` or `gave-up`. The body omits the error, which may contain secrets.
  */
@@ -56,7 +56,8 @@ export function answerJson(status: number, body: object, headers: Record<string,
 }
 
 /**
- * Frameworks turn a rejection into an empty 500. Non-Holdfast errors, such as redirects, are meant for the framework.
+ * Converts a `HoldfastError` to a response, because frameworks would turn it into an empty 500. Other errors, such as
+ * redirects, are meant for the framework.
  */
 export function answerOwnError(job: string, error: unknown): Response {
   if (!(error instanceof HoldfastError)) throw error;

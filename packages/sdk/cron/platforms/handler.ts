@@ -68,9 +68,9 @@ interface PlatformOptions {
    */
   readonly ttlMs?: number;
   /**
-   * Maximum number of attempts for an occurrence across all deliveries, including crashes. A rejection, such as a
-   * returned 429, counts only within its own delivery. Range: 1 to 1,000. Default: unlimited, with one attempt per
-   * delivery, or three if you set `backoff`.
+   * Maximum number of attempts for an occurrence across all deliveries, including crashes. After that, Holdfast gives
+   * up on the occurrence. A rejection, such as a returned 429, counts only within its own delivery. Range: 1 to 1,000.
+   * Default: unlimited, with one attempt per delivery, or three if you set `backoff`.
    */
   readonly attempts?: number;
   /**
@@ -142,7 +142,7 @@ export function createHandler(
   if (typeof fn !== "function")
     throw invalid(`${maker} needs a name and a function: ${maker}("report", fn).`);
   const given = checkOptions(maker, options);
-  // Setting either option overrides the platform's time limit.
+  // An app that sets either option has chosen its own time limit.
   const hasOwnTimes = given.lockAtMostForMs !== undefined || given.waitMs !== undefined;
   const usualLimit = { ms: usualLimitMs, setting: "lockAtMostForMs" };
   const defaults = {

@@ -17,7 +17,7 @@ export async function readBytes(request: Request, maxBytes: number): Promise<Byt
   throw bodyTooLarge(maxBytes);
 }
 
-/** A clone would let its reader load an unbounded body into memory. */
+/** Avoids `clone()`, which would let the reader load an unbounded body into memory. */
 export async function copyRequest(request: Request, maxBytes: number): Promise<Request> {
   const { url, method, headers } = request;
   return new Request(url, { method, headers: [...headers], body: await readBytes(request, maxBytes) });

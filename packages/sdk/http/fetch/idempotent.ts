@@ -26,7 +26,7 @@ import { followHandler } from "./follow-handler.ts";
  * - 401 `caller-unknown` without an Authorization header, or if `scope` returns nothing
  * - 409 `in-progress`, with Retry-After, while the first request is running
  * - 409 `answer-not-kept` if the first request was interrupted, or its response was too large or streamed. Streams
- *   include server-sent events, JSON lines, and responses where the handler sets `Transfer-Encoding`
+ *   are server-sent events, JSON lines, and responses where the handler sets `Transfer-Encoding`
  * - 413 `body-too-large`
  * - 422 `key-reused` if the key was used for a different request
  * - 503 `unavailable` or `lost`, with Retry-After, if the store doesn't respond or the lease was lost

@@ -51,8 +51,8 @@ function Begin.read(args, task_key, ...)
   return { args = args, task = task, job = Job.read(...) }
 end
 
--- A higher fencing token for the same lock proves that the latest attempt's lease has ended. Without that proof, the
--- attempt is assumed to be running until its deadline.
+-- A higher fencing token for the same lock proves that the latest attempt's lease has ended. Without that
+-- proof, the attempt is assumed to be running until its deadline.
 local function may_still_run(call)
   local args, task, job = call.args, call.task, call.job
   if task.state ~= 'running' then return false end
@@ -95,8 +95,8 @@ function Begin.answer(call)
   if task.state == 'succeeded' then return Refuse.as_succeeded(call) end
   if not call.job then return { 'newer', Clock.now() } end
   if task.state == 'running' and Task.is_same_attempt(args, task) then
-    -- This is a retry. The original request may have been interrupted before updating the job, and the client never
-    -- learned whether it must add the job to the list.
+    -- This is a retry. The original request may have been interrupted before updating the job, and the client
+    -- never learned whether it must add the job to the list.
     return Start.report(call, task, { must_be_listed = true })
   end
   if may_still_run(call) then return Refuse.as_running(call, task.deadline) end

@@ -1,5 +1,5 @@
--- Records the end of a job attempt, or withdraws one that never ran. See ../finish.lua for the replies. `job` is nil if
--- its record has a newer format, but the task record can still be written.
+-- Records the end of a job attempt, or withdraws one that never ran. See ../finish.lua for the replies. `job`
+-- is nil if its record has a newer format, but the task record can still be written.
 local Clock = require('locks.clock')
 local Job = require('jobs.job')
 local Runs = require('jobs.runs')

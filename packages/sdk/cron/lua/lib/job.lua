@@ -1,5 +1,5 @@
--- The job record holds state shared by all of a job's occurrences. `once` keys have no job, so their scripts pass nil,
--- which makes the recording functions no-ops.
+-- The job record holds state shared by all of a job's occurrences. `once` keys have no job, so their scripts
+-- pass nil, which makes the recording functions no-ops.
 local Clock = require('locks.clock')
 local Hash = require('runs.hash')
 local Ttl = require('runs.ttl')
@@ -30,7 +30,8 @@ local JOB_FIELDS = {
   Hash.number('started_at', 'started'),
   -- ID of the most recently started run. Skipped deliveries never evict it from the history.
   Hash.text('latest_run', 'run'),
-  -- Number of runs started, used to decide when to trim the history (start.lua). Legacy builds don't increment it.
+  -- Number of runs started, used to decide when to trim the history (start.lua). Legacy builds don't
+  -- increment it.
   Hash.number('run_count', 'runs', 0),
   Hash.number('succeeded_at', 'success'),
   -- The highest `counts_for` of any successful task. The most recent success may be for an earlier time.
@@ -73,9 +74,9 @@ function Job.forget_start(job)
   Hash.delete(job.key, JOB_FIELDS, { started_at = true })
 end
 
--- Adds the start of a run under the job's lock to `changes`. A new lease proves that the previous run is over. If no
--- run has ended since that run started, it crashed. This is the only durable record of the crash, because the history
--- may drop the run before anyone looks.
+-- Adds the start of a run under the job's lock to `changes`. A new lease proves that the previous run is
+-- over. If no run has ended since that run started, it crashed. This is the only durable record of the crash,
+-- because the history may drop the run before anyone looks.
 function Job.add_start(job, changes, attempt)
   if attempt.fence < job.fence then return end
   changes.fence = attempt.fence
@@ -88,8 +89,8 @@ function Job.add_start(job, changes, attempt)
   end
 end
 
--- Call this before `Runs.record_end`. Later scripts treat a finished run in the history as proof that the job was
--- updated too (refuse.lua).
+-- Call this before `Runs.record_end`. Later scripts treat a finished run in the history as proof that the job
+-- was updated too (refuse.lua).
 function Job.record_success(job, task, at, ttl_ms)
   if not job then return end
   local changes = {}

@@ -1,4 +1,5 @@
--- Builds begin.lua's replies for calls that can't start. If the reply is final, the call is added to the history.
+-- Builds begin.lua's replies for calls that can't start. If the reply is final, the call is added to the
+-- history.
 -- `call`: { args, task, job }, from `Begin.read`.
 local Clock = require('locks.clock')
 local Job = require('jobs.job')
@@ -18,12 +19,13 @@ local function record_skip(call, reason)
     details = call.args.details,
   }
   Runs.add(call.job, call.args.call_id, run, call.args.keep_ms)
-  -- Trim after every skip. Otherwise, many skips would push the latest run outside the range that readers fetch.
+  -- Trim after every skip. Otherwise, many skips would push the latest run outside the range that readers
+  -- fetch.
   Runs.trim(call.job)
 end
 
--- Returns when a rejected call can start: `free_at`, plus time for the other rejected occurrences. Schedulers retry
--- only a few times, so runs rejected together must not retry together.
+-- Returns when a rejected call can start: `free_at`, plus time for the other rejected occurrences. Schedulers
+-- retry only a few times, so runs rejected together must not retry together.
 local function next_turn(call, free_at)
   local others = math.max(Runs.count_refused_occurrences(call.job) - 1, 0)
   return free_at + others * call.args.lock_at_most_ms
@@ -64,8 +66,8 @@ function Refuse.as_too_soon(call)
   return skip_as_too_soon(call, free_at)
 end
 
--- Another occurrence arrived less than lockAtLeastForMs ago. This one duplicates that schedule tick, so it's skipped
--- even if the call could wait.
+-- Another occurrence arrived less than lockAtLeastForMs ago. This one duplicates that schedule tick, so it's
+-- skipped even if the call could wait.
 function Refuse.as_same_tick(call)
   return skip_as_too_soon(call, call.job.arrival_until)
 end

@@ -1,8 +1,8 @@
--- A job's history. The sorted set `order_key` holds run IDs by start time, and the hash `runs_key` holds one line per
--- run: "state attempt fence started_at ended_at scheduled_at details".
+-- A job's history. The sorted set `order_key` holds run IDs by start time, and the hash `runs_key` holds one
+-- line per run: "state attempt fence started_at ended_at scheduled_at details".
 --
--- A skipped delivery's state is "skipped:<reason>". `ended_at` is 0 while running, `scheduled_at` is "-" if the
--- occurrence isn't a time, and `details` is a JSON object that starts with the occurrence.
+-- A skipped delivery's state is "skipped:<reason>". `ended_at` is 0 while running, `scheduled_at` is "-" if
+-- the occurrence isn't a time, and `details` is a JSON object that starts with the occurrence.
 local Form = require('locks.form')
 local Ttl = require('runs.ttl')
 
@@ -54,8 +54,8 @@ local function occurrence_in(details)
   return string.match(details, '^{"occurrence":"(.-[^\\])"')
 end
 
--- Returns an attempt's run ID. Also accepts a task, which has its latest attempt's token and round. Skipped deliveries
--- have no attempt, so they're listed by call ID.
+-- Returns an attempt's run ID. Also accepts a task, which has its latest attempt's token and round. Skipped
+-- deliveries have no attempt, so they're listed by call ID.
 function Runs.id(attempt)
   return Form.digits(attempt.fence) .. '.' .. Form.digits(attempt.round)
 end
@@ -75,8 +75,8 @@ local function drop_oldest_runs(job, count)
   Runs.drop(job, dropped)
 end
 
--- Adds a run unless it already exists. The order is written first, because a run missing from it would never be
--- dropped. Both TTLs are checked, because either key may have been evicted independently.
+-- Adds a run unless it already exists. The order is written first, because a run missing from it would never
+-- be dropped. Both TTLs are checked, because either key may have been evicted independently.
 function Runs.add(job, id, run, ttl_ms)
   Ttl.ensure(job.order_key, Ttl.SET, ttl_ms)
   Ttl.ensure(job.runs_key, Ttl.HASH, ttl_ms)
@@ -84,7 +84,8 @@ function Runs.add(job, id, run, ttl_ms)
   redis.call('HSETNX', job.runs_key, id, encode_run(run))
 end
 
--- Drops the oldest runs. Between trims, the history may exceed MAX_RUNS, but readers never fetch more than that.
+-- Drops the oldest runs. Between trims, the history may exceed MAX_RUNS, but readers never fetch more than
+-- that.
 function Runs.trim(job)
   local excess = math.min(redis.call('ZCARD', job.order_key) - MAX_RUNS, MAX_RUNS_DROPPED)
   if excess > 0 then drop_oldest_runs(job, excess) end
@@ -98,8 +99,8 @@ function Runs.find_outdated(job, id, state)
   return nil
 end
 
--- Records how a run ended, unless that's already recorded. `ending` has `state`, `ended_at`, and optionally either new
--- `details` or an `error` to add to the existing details.
+-- Records how a run ended, unless that's already recorded. `ending` has `state`, `ended_at`, and optionally
+-- either new `details` or an `error` to add to the existing details.
 function Runs.record_end(job, id, ending)
   local run = Runs.find_outdated(job, id, ending.state)
   if not run then return end

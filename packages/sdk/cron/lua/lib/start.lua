@@ -12,7 +12,8 @@ local Start = {}
 -- How long the client can skip re-adding the job to the job list. Matches LISTED_FOR_MS in job-list.ts.
 local LISTED_FOR_MS = 1800000
 
--- 400 days. A scheduled job's record outlives its history so that a run after a long pause can detect missed runs.
+-- 400 days. A scheduled job's record outlives its history so that a run after a long pause can detect missed
+-- runs.
 local SCHEDULED_JOB_TTL_MS = 34560000000
 
 -- Trimming the history takes four commands, so only every Nth run does it.
@@ -21,8 +22,8 @@ local RUNS_PER_TRIM = 15
 -- Schedulers start a run at most an hour early.
 local MAX_EARLY_MS = 3600000
 
--- Returns the scheduled time to store on the job, or nil for an ID. Stored times only increase, so without the cap, a
--- machine with the wrong date would hide every missed run until that date.
+-- Returns the scheduled time to store on the job, or nil for an ID. Stored times only increase, so without
+-- the cap, a machine with the wrong date would hide every missed run until that date.
 local function credible_time(args)
   return args.scheduled_at and math.min(args.scheduled_at, Clock.now() + MAX_EARLY_MS)
 end
@@ -35,8 +36,9 @@ local function history_ttl_ms(args)
   return math.max(task_ttl_ms(args), args.job_keep_ms)
 end
 
--- Returns whether the call may queue. A scheduler can deliver one tick under multiple occurrence names, which would
--- then run back to back. To prevent that, only the first new occurrence within lockAtLeastForMs may queue.
+-- Returns whether the call may queue. A scheduler can deliver one tick under multiple occurrence names, which
+-- would then run back to back. To prevent that, only the first new occurrence within lockAtLeastForMs may
+-- queue.
 function Start.claim_arrival(call)
   local args, job = call.args, call.job
   if args.lock_at_least_ms == 0 then return true end
@@ -93,8 +95,8 @@ function Start.write_attempt(call)
   -- A manual run has no trigger. Keep the stored one, or another trigger would mistake this run for its own.
   if args.fingerprint == '' then attempt.fingerprint = task.fingerprint end
   if args.is_with_grant then Calls.add_start(task, attempt, args.call_id) end
-  -- Block other occurrences first. If the script is interrupted midway, this occurrence just starts a little later. In
-  -- the opposite order, another could start too early.
+  -- Block other occurrences first. If the script is interrupted midway, this occurrence just starts a little
+  -- later. In the opposite order, another could start too early.
   reserve_job(args, job)
   Task.set_ttl(task, math.max(task_ttl_ms(args), task.longest_keep_ms))
   Task.write(task, attempt)
@@ -123,8 +125,8 @@ local function update_job(args, job, attempt, must_be_listed)
   Job.write(job, changes, ttl_ms)
 end
 
--- Updates the job and its history after an attempt starts, and returns the reply. `must_be_listed` tells the client to
--- add the job to the job list.
+-- Updates the job and its history after an attempt starts, and returns the reply. `must_be_listed` tells the
+-- client to add the job to the job list.
 function Start.report(call, attempt, options)
   local args, job = call.args, call.job
   local must_be_listed = options.must_be_listed

@@ -14,7 +14,8 @@ export const MAX_WAIT_REQUESTS = 9;
 const MAX_TTL_MS = 5 * MINUTE_MS;
 const MIN_TTL_MS = 30_000;
 /**
- * A crashed run delays the next run or two. For an every-minute job, that means a 90 s TTL and two renewals per minute.
+ * At this ratio, a crashed run delays the next run or two. An every-minute job gets a 90 s TTL and two renewals per
+ * minute.
  */
 const INTERVALS_PER_TTL = 1.5;
 

@@ -10,8 +10,8 @@ export interface CloudflareTrigger {
 }
 
 /**
- * Identifies a Cloudflare Cron Trigger run. The occurrence is `scheduledTime` rounded down to the minute, because it
- * can be some seconds past.
+ * Identifies a Cloudflare Cron Trigger run. The occurrence is `scheduledTime` rounded down to the minute, because
+ * `scheduledTime` can be several seconds into that minute.
  *
  * @example
  * ```ts

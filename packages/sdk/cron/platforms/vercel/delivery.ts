@@ -106,7 +106,7 @@ async function attemptWork(
   }
 }
 
-/** Timeouts also write to the framework's response, so a status that one may have set isn't a rejection. */
+/** Timeouts also write to the framework's response, so a possible timeout status isn't treated as a rejection. */
 function errorForStatus(head: { status: number }): Error {
   const message = `the handler answered with the status ${head.status}.`;
   return mayBeTimeout(head.status) ? new Error(message) : new UndoneWork(message, head);

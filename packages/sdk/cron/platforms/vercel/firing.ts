@@ -33,7 +33,7 @@ function withoutTime(
   // A backup trigger or an older cron job is attributed to its expression's latest scheduled time.
   if (fired.firedBy !== undefined)
     return { timeZone: "UTC", missedAfterMs: findLongestDelayMs(fired.firedBy) };
-  // Without this, if this is the job's first run, a normal delay would mark the next one `missed`.
+  // If this is the job's first run, `missedAfterMs` prevents a normal delay from marking the next run `missed`.
   return { occurrence: occurrenceByHand(Date.now()), missedAfterMs: findLongestDelayMs(schedule) };
 }
 

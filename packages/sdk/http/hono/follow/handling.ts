@@ -36,11 +36,11 @@ export interface HandlingEnd {
   /** Whether `next()` rejected, meaning `c.res` isn't the response yet. */
   readonly hasRejected: boolean;
   /**
-   * Whether the handler may still be running. A combined step may contain both a timeout and the handler, so if that step
-   * throws an `HTTPException`, the timeout may have thrown it.
+   * Whether the handler may still be running. A combined step may contain both a timeout and the handler, so if that
+   * step throws an `HTTPException`, the timeout may have thrown it.
    */
   readonly mayStillRun: boolean;
-  /** Whether the handler returned an unknown response. Its body can be tracked only if that response is sent. */
+  /** Whether the handler has returned but its response is unknown. The body can then be tracked only if it's sent. */
   readonly isResponseHidden: boolean;
 }
 
