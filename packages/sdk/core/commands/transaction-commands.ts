@@ -33,7 +33,7 @@ import {
   type WritingCommands,
 } from "./work.ts";
 
-/** The command at `index` failed after the earlier ones ran. `reason` is unavailable on a retry. */
+/** The command at `index` failed after the earlier ones ran. Only the request that ran it gets a `reason`. */
 export interface BatchFailure {
   readonly status: "failed";
   readonly index: number;

@@ -39,7 +39,7 @@ export type WriteStatus = WriteOnceStatus | "conflict";
 export interface ValueCommands extends WritingCommands {
   /** Like `acquire`, but also reads the key if the lock is acquired. Otherwise, `work` is `undefined`. */
   acquireAndRead(key: string, ...acquire: AcquireArguments): Promise<AcquiredWith<ValueRead | undefined>>;
-  /** If the lease is held and unexpired, releases it and writes the key, unless another writer changed the key. */
+  /** If the lease is held and unexpired, releases it. Also writes the key, unless another writer changed it. */
   writeAndRelease(
     key: string,
     write: ValueWrite,

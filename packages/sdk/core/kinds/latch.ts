@@ -25,8 +25,8 @@ export interface LatchOptions {
 /** Options for a latch's `countDown`. */
 export interface CountDownOptions {
   /**
-   * Deduplicates countdowns, so a job delivered twice only counts once. Must be 8 to 128 characters from A-Z a-z 0-9 _
-   * . : - . Default: a random ID per call, which makes the SDK's own retries safe.
+   * Deduplicates countdowns, so a job delivered twice only counts once. Must be 8 to 128 characters from
+   * A-Z a-z 0-9 _ . : - . Default: a random ID per call, which makes the SDK's own retries safe.
    */
   readonly attemptId?: string;
   /** Aborts the call, rejecting with the signal's reason. The count may still have been decremented. */

@@ -83,8 +83,8 @@ export async function lockedIfPossible<T>(
 }
 
 /**
- * Runs `fn` under the lock, or returns the outage that prevented it. An outage takes two failed calls in a row, because a
- * blocked thread or a Worker's stale clock can use up the time limit of one call without leaving a trace.
+ * Runs `fn` under the lock, or returns the outage that prevented it. An outage takes two failed calls in a row, because
+ * a blocked thread or a Worker's stale clock can use up the time limit of one call without leaving a trace.
  */
 async function requestUnlessDown<T>(
   locks: Pick<Mutexes, "request">,
@@ -141,7 +141,7 @@ async function requestUnlessDown<T>(
     const { error, wasRetried, tookMs } = tried;
 
     if (isExhausted(error)) {
-      // A full database rejects joining the queue, but it can still tell a call that doesn't wait that the lock is held.
+      // A full database rejects joining the queue, but can still tell a non-waiting call that the lock is held.
       const probe = await tryWithin(answerWithinMs, { ...reusable, waitMs: 0 }, NO_RETRIES).catch(
         (thrown) => {
           // If it is held, report why this call can't wait for it, as `request` does.

@@ -14,7 +14,7 @@ import type { Weight } from "./semaphore.ts";
 /** Default limit on how long a response holds its lock, because a body may never end. */
 const RESPONSE_HOLD_MS = 300_000;
 
-/** A source's `cancel()` may never settle. For example, an async generator can't return until its next value arrives. */
+/** A source's `cancel()` may never settle. For example, an async generator can't return until it next yields. */
 const CLEANUP_MS = 5000;
 
 const USAGE = "lockedResponse(locks, name, options, fn)";
@@ -22,7 +22,7 @@ const USAGE = "lockedResponse(locks, name, options, fn)";
 interface DisconnectOptions {
   /**
    * Cancels the body and then releases the lock when the client disconnects, instead of reading the body to its end.
-   * Use it for endless streams. Also pass the request's `signal`, because some servers report a disconnect only that way.
+   * Use it for endless streams. Also pass the request's `signal`, since some servers only report disconnects that way.
    * Any abort of `signal` ends the stream, including a timeout.
    * The release waits up to 5 seconds for the stream's `cancel()`, and any work after that runs without the lock.
    * Default false.
@@ -104,7 +104,10 @@ export async function lockedResponse(
 
 type Respond = (lease: Lease) => Response | Promise<Response>;
 
-/** The body is read inside `request`, which renews and releases the lease, and makes `waitUntil` and `close()` wait for it. */
+/**
+ * The body is read inside `request`, which renews and releases the lease, and makes `waitUntil` and `close()` wait for
+ * it.
+ */
 function respondUnder(
   request: (work: (lease: Lease) => Promise<void>) => Promise<unknown>,
   fn: Respond,

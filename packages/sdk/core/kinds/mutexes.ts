@@ -65,7 +65,7 @@ export interface Mutexes extends AsyncDisposable {
    */
   update(key: string, fn: UpdateFunction, options?: UpdateOptions): Promise<string | null>;
   /**
-   * Shuts down the client, releasing its locks and leaving all queues. Call this before the process exits. Pending
+   * Shuts down the client, releasing its locks and leaving all queues. Intended for process shutdown. Pending
    * waits and later calls reject with `invalid-argument`, and lease signals abort with a `LockLostError` (`taken`).
    * Calling it again has no additional effect.
    *

@@ -45,7 +45,7 @@ async function sendConversion(send: SendConvert, lease: LeaseState, mode: LeaseM
   lease.unansweredConversion = mode;
   const options = repeatFor(lease.budgetMs());
   const reply = await send(name, before.claim, fence, mode, weight, options).catch((error) => {
-    // With any other error, an earlier attempt may have converted the lease.
+    // Only roll back on `kind-mismatch`. After any other error, an earlier request may have converted the lease.
     if (hasCode(error, "kind-mismatch")) {
       lease.recordMode(before.mode, before.weight, fence);
       lease.unansweredConversion = undefined;

@@ -33,7 +33,7 @@ export interface Task {
 
 /**
  * Consecutive failures of the lane or any of the tasks, whichever is highest. A custom scheduler may pass the object
- * form, which one release used.
+ * form, which an earlier version used.
  */
 export type Failures = number | { readonly failures: number; readonly isResent: boolean };
 

@@ -28,7 +28,7 @@ export interface LeaseJSON {
  * network time.
  *
  * A lease ends when you call `release()` or when it's lost. If it's lost, `signal` aborts with a `LockLostError` no
- * later than its expiration, even if the store is unreachable. If a stale write would be harmful, send `fence` with
+ * later than the lease expires, even if the store is unreachable. If a stale write would be harmful, send `fence` with
  * each write and have the resource reject lower tokens.
  */
 export interface Lease extends AsyncDisposable {

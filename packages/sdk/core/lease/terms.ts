@@ -2,7 +2,7 @@ import type { Claim, LockKind, Target } from "../commands/target.ts";
 import type { Json, LeaseMode } from "../values.ts";
 import type { LeaseJSON } from "./lease.ts";
 
-/** The part of a lease that doesn't change over time. */
+/** What was granted: the part of a lease that doesn't depend on elapsed time. */
 export interface LeaseTerms {
   readonly names: readonly string[];
   readonly kind: LockKind;
