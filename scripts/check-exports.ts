@@ -5,8 +5,8 @@ import { fileURLToPath } from "node:url";
 import { parseSync } from "rolldown/utils";
 import { ENTRIES, fileOf } from "./package/entries.ts";
 
-// The package's exports are listed in a text file so every change shows up in a diff. `npm run check:exports --
-// --update` updates the file.
+// The package's exports are listed in a text file so every change shows up in a diff.
+// `npm run check:exports -- --update` updates the file.
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const REVIEWED = join(ROOT, "test/public-surface/holdfast.txt");

@@ -2,8 +2,8 @@ import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 
-// Deprecated: use `holdfast keys`, which doesn't need a clone. This runs it from source for existing callers of `node
-// scripts/keys.ts`, and exits with 1 on any failure.
+// Deprecated: use `holdfast keys`, which doesn't need a clone. This runs it from source for existing callers of
+// `node scripts/keys.ts`, and exits with 1 on any failure.
 
 if (!existsSync(join(import.meta.dirname, "../packages/cli/node_modules")))
   execFileSync(process.execPath, [join(import.meta.dirname, "setup.mjs")], {

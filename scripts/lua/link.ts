@@ -26,7 +26,7 @@ export interface Part {
   readonly defines?: Reference | undefined;
 }
 
-/** Optimization: Lua slowly doubles a table as it fills, so nine nil fields preallocate 16 slots. */
+/** Optimization: Lua doubles a table as it fills, which is slow. Nine nil fields preallocate 16 slots. */
 const OPENING: Part = { text: `local ${TABLE}={${"a=nil,".repeat(9)}}\n`, origins: [] };
 
 const keyOf = ({ module, name = "", isMember }: Reference) => `${module}${isMember ? "." : ":"}${name}`;

@@ -44,7 +44,7 @@ function isModule(path: string): boolean {
   return path.includes("/lib/");
 }
 
-/** All module names, starting with `locks`. */
+/** All module names, with the `locks` modules first. */
 export function listModules(): string[] {
   return Object.entries(FOLDERS).flatMap(([prefix, folder]) =>
     luaFilesIn(`${folder}lua/`)

@@ -79,7 +79,7 @@ async function pack(name: string, paths: Readonly<Record<string, string>>): Prom
       ? `./${file}.js`
       : { import: `./${file}.js`, require: `./${file}.cjs` };
   }
-  // Its docs showed both `@holdfast/dashboard/site/…` and `dist/site`. Exports can't point to another package.
+  // The old docs showed both `@holdfast/dashboard/site/…` and `dist/site`. Exports can't point to another package.
   if (name === "dashboard") {
     cpSync(join(ROOT, "dist/site"), join(folder, "dist/site"), { recursive: true });
     exports["./site/*"] = "./dist/site/*";

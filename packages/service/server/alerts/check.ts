@@ -12,7 +12,7 @@ import { reportTrouble, SEND_REQUESTS, sendChanges } from "./send.ts";
 
 /** Minimum interval between an instance's checks. Just under a minute, which is how often monitors call. */
 const EVERY_MS = 55_000;
-/** A request with less database request budget left than this skips the check. */
+/** If an HTTP request has fewer database requests left than this, it leaves the check to the next one. */
 const MIN_REQUESTS = 34;
 
 const lastCheck = /* @__PURE__ */ perService((): { at: number } => ({ at: 0 }));

@@ -19,8 +19,8 @@ const PATHS = ["/v1/*", "/healthz", "/metrics", "/openapi.json"];
 const SIGNED_PATHS = ["/v1/*", "/metrics"];
 
 /**
- * Creates the lock service as a Hono app with all API routes. Serve it standalone, or mount it: `app.route("/",
- * lockService(options))`.
+ * Creates the lock service as a Hono app with all API routes. Serve it standalone, or mount it:
+ * `app.route("/", lockService(options))`.
  *
  * @param options - The options, or a function that returns them from the request context. Workers need the function
  * because their bindings arrive with each request. Requests with equal options share service state.
@@ -101,7 +101,7 @@ const always = {
 };
 
 function securityHeaders(): MiddlewareHandler {
-  // Subdomains are excluded.
+  // HSTS applies to this host only, not its subdomains.
   const https = secureHeaders({ ...always, strictTransportSecurity: `max-age=${YEAR_S}` });
   const http = secureHeaders({ ...always, strictTransportSecurity: false });
   return (c, next) => (c.req.url.startsWith("https:") ? https : http)(c, next);

@@ -16,7 +16,7 @@ export interface Hold {
   readonly fence?: number | undefined;
   readonly kind?: LockEventBody["kind"];
   readonly mode?: LockEventBody["mode"];
-  /** When another holder acquired the lock exclusively. The lease must have ended by then. */
+  /** The time another holder acquired the lock exclusively, if any. This lease must have ended by then. */
   readonly overAt?: number | undefined;
 }
 

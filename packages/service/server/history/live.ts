@@ -12,7 +12,7 @@ import { pause } from "../timing.ts";
 import { createFilter, isForgotten } from "./entries.ts";
 import { joinFeed } from "./feed.ts";
 
-/** Free-plan Workers fail after 50 requests. The stream ends before that, and the client resumes it. */
+/** Free-plan Workers can send only 50 subrequests. The stream ends before that, and the client resumes it. */
 const MAX_WORKER_READS = 36;
 
 export const events: Handler<"events"> = async (c, { query }) => {

@@ -78,7 +78,7 @@ export async function storeStep(
   return Number(await awaitReply(redis.eval(STORE, named, args))) === 1;
 }
 
-/** Returns the earliest expiration time of any open lease. */
+/** Returns when the first open lease expires, unless it's extended. */
 export async function readNextExpiry({ db, keys }: TenantContext): Promise<number | undefined> {
   const [, at] = await awaitReply(db.redis.zrange<string[]>(keys.due, 0, 0, { withScores: true }));
   return at === undefined ? undefined : Number(at);

@@ -23,7 +23,7 @@ export async function newClaim(c: ServiceContext, given: Given): Promise<Claim> 
   return { attempt: await boundAttempt(c.get("principal"), attemptId), owner };
 }
 
-/** For clients that retry and cancel requests, which must send both values. */
+/** For clients that retry and cancel requests. These clients must send both the attempt ID and the owner token. */
 export async function completeClaim(c: ServiceContext, given: Given): Promise<Claim> {
   const missing = [
     ...(isNamed(c, given) ? [] : ["attemptId"]),

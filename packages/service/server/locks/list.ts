@@ -21,8 +21,8 @@ const MAX_GROWTH = 8;
 const NAMES_PER_SCRIPT = 20;
 
 /**
- * `GET /v1/locks`. Omits locks that the principal can't access. Unsorted requests back the client's `list()`, which
- * can't report that locks may be missing, so they run their own scan.
+ * `GET /v1/locks`. Omits locks that the principal can't access. Unsorted requests run their own scan, because they
+ * come from the client's `list()`, which can't report that locks may be missing.
  */
 export const list: Handler<"list"> = async (c, { query }) => {
   const { prefix = "", cursor = "0", limit, details } = query;

@@ -14,7 +14,7 @@ import { isBound } from "./claim.ts";
 // Reads the holders and waiters of many locks. One command fetches all the records. Queues and users cost more, so
 // they're only reread when a lock's record changes.
 
-/** Limit per state, applied to holders and waiters separately. */
+/** A lock's state lists up to this many holders and this many waiters. */
 const SHOWN = 20;
 /** Some changes don't show in the record, such as one waiter replacing another. */
 const REREAD_MS = 600_000;
@@ -72,7 +72,7 @@ async function findDetails(context: TenantContext, locks: readonly SeenLock[], c
   return found;
 }
 
-/** If a lease's user entry is missing, the next renewal rewrites it without changing the version. */
+/** If the caller record for a user's lease is missing, the next renewal rewrites it without changing the version. */
 function mayGetUser(
   { service }: TenantContext,
   { holder }: SeenLock,

@@ -86,7 +86,7 @@ function isSafeUrl(text: string): boolean {
   return (protocol === "https:" || (protocol === "http:" && local)) && username === "" && password === "";
 }
 
-/** Falls back to the sanitized string, which can't contain the `|` that separates issuer name and user ID. */
+/** If `text` has no hostname, sanitizes it so it can't contain the `|` that separates issuer name and user ID. */
 function parseHost(text: string): string {
   return parseUrl(text)?.hostname || text.replaceAll(/[^\w.-]/g, "_").slice(0, 64);
 }
