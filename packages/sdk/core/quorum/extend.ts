@@ -17,7 +17,7 @@ interface HeldName extends Claim {
  * Extends leases. For each lease, returns the milliseconds granted by a majority, 0 if it lost its majority (its
  * remaining votes are then withdrawn), or -1 if too few nodes responded.
  *
- * @throws HoldfastError `unavailable` if too few nodes responded for every lease.
+ * @throws HoldfastError `unavailable` if the result would be -1 for all leases.
  */
 export async function extend(
   client: QuorumClient,

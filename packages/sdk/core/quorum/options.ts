@@ -9,8 +9,8 @@ import type { Store } from "../store/store.ts";
 export interface QuorumOptions {
   /**
    * Maximum lease duration, including lock-delay. A longer `ttlMs` is rejected. A node that may have lost leases
-   * doesn't vote for this long. For extensions, the lock-delay isn't counted. Range: 10 to 86,400,000 ms. Default:
-   * 60,000.
+   * doesn't vote for this long. For extensions, the lock-delay isn't counted. Range: 10 to 86,400,000 ms.
+   * Default: 60,000.
    */
   readonly maxTtlMs?: number;
   /**
@@ -25,8 +25,8 @@ export interface QuorumOptions {
   readonly driftFactor?: number;
   /**
    * Whether a majority must record the fencing token before the lock is acquired. This takes a second round trip if the
-   * nodes have different tokens. If disabled, tokens may decrease and a running job may appear as `abandoned`. Default:
-   * true.
+   * nodes have different tokens. If disabled, tokens may decrease and a running job may appear as `abandoned`.
+   * Default: true.
    */
   readonly writeBack?: boolean;
   /**

@@ -12,8 +12,8 @@ const ANSWER_MS = 5000;
 export interface RetryPolicy {
   /**
    * Number of retries when the caller has no time left to wait, as with `tryAcquire` or `inspect`. Other requests are
-   * retried until the caller's wait or lease ends. 0 disables all of the store's retries. Range: 0 to 1,000. Default:
-   * 3.
+   * retried until the caller's wait or lease ends. 0 disables all of the store's retries. Range: 0 to 1,000.
+   * Default: 3.
    */
   readonly retries?: number;
   /** Initial retry delay in milliseconds, doubled on each retry. Default: 50. */

@@ -12,7 +12,7 @@ const MAX_OPEN_REQUESTS = 32;
 const MAX_OPEN_IN_A_WORKER = 6;
 /** Limits batch size, because the response arrives only after the last command. */
 const MAX_SHARED_COMMANDS = 100;
-/** nginx accepts 1 MiB bodies by default, and Upstash accepts 10 MB. Larger commands are sent alone. */
+/** Maximum batch body size: nginx accepts 1 MiB by default, and Upstash 10 MB. A larger command is sent alone. */
 const MAX_SHARED_BYTES = 1_000_000;
 /** Maximum time a command stays queued, since the server may never respond to earlier requests. */
 const MAX_WAIT_MS = 100;

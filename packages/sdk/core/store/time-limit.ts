@@ -12,7 +12,7 @@ const WORKER_HINT = " (in a Worker, computing since the last fetch can count too
  * Runs one attempt, returning a timeout after `limitMs` even if `work` ignores its signal. Results that arrive after
  * the abort are ignored because `@upstash/redis` fabricates a response in that case.
  *
- * @param work - Receives a function that creates the signal lazily, since creating one takes microseconds.
+ * @param work - Receives a function that creates the signal on demand, which saves microseconds if it's never used.
  */
 export async function withTimeLimit<T extends object>(
   clock: Clock,

@@ -40,8 +40,8 @@ export function identify(options: CronRunOptions, wallMs: number, origin: Origin
   const schedule = fired ?? declared;
   if (!schedule) return identifyTick(options, wallMs);
   const time = deriveTime(schedule, wallMs, skewMs);
-  // Neither is expected to match the schedule: forced runs are manual, and a late scheduler's delay doesn't indicate
-  // its time zone.
+  // Forced runs and late deliveries aren't expected to match the schedule: a forced run is manual, and a scheduler's
+  // delay says nothing about its time zone.
   if (options.force || origin.mayBeLate) return { occurrence: occurrenceAt(time), schedule, fired };
   const lateMs = wallMs - time;
   const namesZone = schedule.hasOwnZone || (options.timeZone !== undefined && !origin.isZoneAssumed);

@@ -66,7 +66,7 @@ export interface CronRunOptions extends CommonOptions {
   /** Maximum wait for `queue` and `wait`. Range: 0 to 2,147,483,647 ms. Default: `lockAtMostForMs`. */
   readonly waitMs?: number;
   /**
-   * Maximum attempts per occurrence before giving up, across all deliveries and including crashes. A temporary
+   * Maximum attempts per occurrence before giving up, across all deliveries and including crashes. A retryable
    * rejection, such as a returned 429, counts only within its own call. Range: 1 to 1,000. Default: unlimited, since
    * the scheduler controls redelivery. Each call then makes one attempt, or three with `backoff`.
    */
@@ -75,8 +75,8 @@ export interface CronRunOptions extends CommonOptions {
   readonly backoff?: Backoff;
   /**
    * How long to store an occurrence and its result. A delivery after that runs it again. Range: 60,000 to
-   * 31,622,400,000 ms (366 days). Default: until the fifth subsequent scheduled time, and at least 604,800,000 (7
-   * days).
+   * 31,622,400,000 ms (366 days). Default: until the fifth subsequent scheduled time, and at least 604,800,000
+   * (7 days).
    */
   readonly keepForMs?: number;
   /**
@@ -89,9 +89,9 @@ export interface CronRunOptions extends CommonOptions {
    * crashed, and any since then that never started. Requires `schedule`. Runs concurrently with the job, and its errors
    * are ignored.
    *
-   * Reports the first 100 times and detects gaps of up to 400 days (90 between runs identified by ID). A time may be
-   * reported again after a retry or crash. If a report is full, crashed runs and times since the previous run take
-   * priority.
+   * Receives the first 100 missed times and detects gaps of up to 400 days (90 between runs identified by ID). A time
+   * may be reported again after a retry or crash. If a report is full, crashed runs and times since the previous run
+   * take priority.
    */
   readonly onMissed?: (missed: readonly Missed[]) => unknown;
   /** Shown in the history. Up to 1,024 characters of JSON. Don't include secrets. */

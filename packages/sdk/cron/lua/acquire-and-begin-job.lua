@@ -1,5 +1,5 @@
--- A delivery's first request. If there's work to do, tries to acquire the lock and start an attempt. It checks first
--- because a duplicate holding the lock would block another occurrence.
+-- A delivery's first request. If there's work to do, tries to acquire the lock and start an attempt. It
+-- checks first because a duplicate holding the lock would block another occurrence.
 --
 -- KEYS  the lock's five keys, then begin.lua's four, then the attempt's cancellation key
 -- ARGV  1 to 5 as in the locks' acquire.lua  6 to 24 as in begin.lua, without a lease
@@ -8,8 +8,8 @@
 --       | {acquire.lua's reply, begin.lua's reply (under the lease, if granted)}
 --       | a rejection of the lock name, as in acquire.lua
 --
--- Atomic to save round trips and read the records only once. If interrupted after the grant, a retry gets the same
--- lease.
+-- Combined to save round trips and read the records only once. If interrupted after the grant, a retry gets
+-- the same lease.
 --@acknowledged beganWithLock
 local AcquireWith = require('locks.acquire-with')
 local Begin = require('jobs.begin')

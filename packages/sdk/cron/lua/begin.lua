@@ -1,5 +1,5 @@
--- Starts an attempt for an occurrence under a lease, or returns why it can't. Calls that didn't acquire the lock also
--- run this script to find out whether to wait.
+-- Starts an attempt for an occurrence under a lease, or returns why it can't. Calls that didn't acquire the
+-- lock also run this script to find out whether to wait.
 --
 -- KEYS  1 task  2 job  3 run order  4 runs
 -- ARGV  see `Begin.decode_args` in lib/begin.lua, which contains the implementation
@@ -14,8 +14,8 @@
 --       | {"mismatch", now}: the task has a different fingerprint
 --       | {"newer", now}: a record uses a newer format
 --
--- Atomic so that only one of two concurrent calls starts an attempt. A call that ends here is also added to the job's
--- history atomically.
+-- Atomic so that only one of two concurrent calls starts an attempt. A call that ends here is also added to
+-- the job's history atomically.
 --@acknowledged began
 local Begin = require('jobs.begin')
 

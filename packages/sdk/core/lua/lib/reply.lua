@@ -1,5 +1,5 @@
--- Interprets `redis.pcall` replies. Upstash has its own Lua engine with an undocumented error format, so always test
--- for success: a reply without `err` may still be a failure.
+-- Interprets `redis.pcall` replies. Upstash has its own Lua engine with an undocumented error format, so
+-- always test for success: a reply without `err` may still be a failure.
 
 local Reply = {}
 

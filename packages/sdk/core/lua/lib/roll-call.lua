@@ -1,9 +1,9 @@
--- Detects dead waiters so that many of them delay the queue about as long as one.
+-- Detects dead waiters so that many of them delay the queue little more than a single one would.
 --
--- A reservation for a dead waiter blocks the lock for a claim window. Waiters often die together, so one unconfirmed
--- reservation starts a roll call: the first waiter is told to poll and gets the lock only when it does. Absent waiters
--- are skipped. They regain their place if they poll again while others are still waiting (join.lua), so a wrong guess
--- usually costs them one turn.
+-- A reservation for a dead waiter blocks the lock for a claim window. Waiters often die together, so one
+-- unconfirmed reservation starts a roll call: the first waiter is told to poll and gets the lock only when it
+-- does. Absent waiters are skipped. They regain their place if they poll again while others are still waiting
+-- (join.lua), so a wrong guess usually costs them one turn.
 local Clock = require('locks.clock')
 local Limits = require('locks.limits')
 local Notifications = require('locks.notifications')
@@ -12,20 +12,21 @@ local Waiter = require('locks.waiter')
 
 local RollCall = {}
 
--- The fraction of its claim window that a waiter has to respond. A waiter without a channel isn't notified, but it
--- polls at least every 5/8 of its claim window (pace.ts).
+-- The fraction of its claim window that a waiter has to respond. A waiter without a channel isn't notified,
+-- but it polls at least every 5/8 of its claim window (pace.ts).
 local ANSWER_SHARE = 3 / 4
 
 -- Whether the lease lasted at most one claim window. The fencing token doubles as its start time.
 --
--- This is a guess: holders don't store their claim window, so `claim_ms` comes from the first waiter. A wrong guess
--- only starts an unnecessary roll call or delays one.
+-- This is a guess: holders don't store their claim window, so `claim_ms` comes from the first waiter. A wrong
+-- guess only starts an unnecessary roll call or delays one.
 local function was_unconfirmed(holder, claim_ms)
   return holder.expires_at - Clock.to_ms(holder.fence) <= claim_ms
 end
 
--- Call this for each expired lease. Starts a roll call if the lease was an unconfirmed reservation or the first waiter
--- has no channel. Such a waiter only learns of a grant by polling, so a roll call doesn't delay it.
+-- Call this for each expired lease. Starts a roll call if the lease was an unconfirmed reservation or the
+-- first waiter has no channel. Such a waiter only learns of a grant by polling, so a roll call doesn't delay
+-- it.
 function RollCall.consider(record, holder)
   local first = record.first
   if not first then return end
@@ -50,8 +51,8 @@ function RollCall.is_present(lock, waiter)
   return lock.caller ~= nil and Waiter.is_same_client(lock.caller, waiter)
 end
 
--- Tells the waiter to poll, which reveals whether its channel has a subscriber. When in doubt, assumes it does.
--- `search` holds the state of the current find_absent call.
+-- Tells the waiter to poll, which reveals whether its channel has a subscriber. When in doubt, assumes it
+-- does. `search` holds the state of the current find_absent call.
 local function has_no_subscriber(lock, search, waiter)
   if not Notifications.expects_subscriber(waiter) then return false end
   if search.silent_channels[waiter.channel] then return true end
@@ -66,16 +67,16 @@ local function has_no_subscriber(lock, search, waiter)
   return true
 end
 
--- find_absent checks waiters from the front and stops at the first one present, so waiters behind a queued caller are
--- never examined.
+-- find_absent checks waiters from the front and stops at the first one present, so waiters behind a queued
+-- caller are never examined.
 local function is_absent(lock, search, waiter)
   if RollCall.is_present(lock, waiter) then return false end
   if search.is_overdue then
     -- The first waiter's client didn't respond in time, so all its waiters are absent.
     if Waiter.is_same_client(lock.record.first, waiter) then return true end
-    -- A waiter without a channel can't be probed. Assume it's absent if the caller is queued behind it: waiters nearer
-    -- the front poll more often (pace.ts), so a live one would have run this search first. A caller outside the queue
-    -- tells us nothing.
+    -- A waiter without a channel can't be probed. Assume it's absent if the caller is queued behind it:
+    -- waiters nearer the front poll more often (pace.ts), so a live one would have run this search first. A
+    -- caller outside the queue tells us nothing.
     if not waiter.channel then return search.is_caller_queued end
   end
   return has_no_subscriber(lock, search, waiter)
@@ -108,7 +109,8 @@ local function find_absent(lock)
   return absent
 end
 
--- Whether the new first waiter gets a fresh response window after a skip, rather than inheriting the current one.
+-- Whether the new first waiter gets a fresh response window after a skip, rather than inheriting the current
+-- one.
 local function gets_own_time(lock, old_first, new_first)
   local has_found_all_absent = not lock.is_unfinished
   if has_found_all_absent then return true end

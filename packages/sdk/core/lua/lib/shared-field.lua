@@ -1,5 +1,5 @@
--- A semaphore or read/write lock stores its holders in one record field: a header and one row per holder, separated by
--- ASCII 31.
+-- A semaphore or read/write lock stores its holders in one record field: a header and one row per holder,
+-- separated by ASCII 31.
 local Form = require('locks.form')
 
 local SharedField = {}

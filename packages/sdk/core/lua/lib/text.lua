@@ -1,8 +1,8 @@
 -- Lets a client detect that a string was altered in transit (commands/intact.ts).
 --
--- Clients decode replies as UTF-8 and replace invalid bytes with U+FFFD, so they count more of those characters than
--- the server did. Some also drop a byte-order mark, which changes the length. Validating every byte here would be too
--- slow for large values.
+-- Clients decode replies as UTF-8 and replace invalid bytes with U+FFFD, so they count more of those
+-- characters than the server did. Some also drop a byte-order mark, which changes the length. Validating
+-- every byte here would be too slow for large values.
 local Text = {}
 
 local REPLACEMENT = '\239\191\189'

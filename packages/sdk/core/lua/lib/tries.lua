@@ -1,5 +1,5 @@
--- In a quorum, an attempt may need multiple tries to win a majority. Each try has its own owner so that withdrawing a
--- failed try's vote can't remove the next try's vote (quorum/tries.ts):
+-- In a quorum, an attempt may need multiple tries to win a majority. Each try has its own owner so that
+-- withdrawing a failed try's vote can't remove the next try's vote (quorum/tries.ts):
 --
 --   "<attempt owner>.<client><counter>"
 local Attempts = require('locks.attempts')
@@ -21,9 +21,9 @@ function Tries.belongs_to(owner, attempt_owner)
   return string.sub(owner, 1, #attempt_owner + 1) == attempt_owner .. '.'
 end
 
--- Another client with the same attempt now relies on this try's vote, so the try can't withdraw it alone. The marker is
--- stored like a canceled attempt (no attempt ID starts with "+"). The client that sets it doesn't know the owner in
--- advance, so it can't declare the marker's key.
+-- Another client with the same attempt now relies on this try's vote, so the try can't withdraw it alone. The
+-- marker is stored like a canceled attempt (no attempt ID starts with "+"). The client that sets it doesn't
+-- know the owner in advance, so it can't declare the marker's key.
 function Tries.mark_as_shared(lock, owner)
   Attempts.cancel_other(lock, '+' .. owner)
 end

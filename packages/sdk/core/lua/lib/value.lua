@@ -1,5 +1,5 @@
--- The string that `update` modifies. The client receives a digest with the value and sends the digest back with its
--- write, because it's short.
+-- The string that `update` modifies. The client receives a digest with the value and sends the digest back
+-- with its write, because it's short.
 local Text = require('locks.text')
 
 local Value = {}

@@ -1,6 +1,6 @@
--- Ensures that a live waiter polls when the current lease expires, in case the holder died. Every poll is billed, so
--- normally only the first waiter does. If it may be dead too, a backup from another client (the deputy) is also
--- notified. The other waiters poll later, staggered by position (pace.ts).
+-- Ensures that a live waiter polls when the current lease expires, in case the holder died. Every poll is
+-- billed, so normally only the first waiter does. If it may be dead too, a backup from another client (the
+-- deputy) is also notified. The other waiters poll later, staggered by position (pace.ts).
 local Holders = require('locks.holders')
 local Limits = require('locks.limits')
 local Lock = require('locks.lock')
@@ -25,22 +25,22 @@ local function has_outlook_changed(lock)
     or after.roll_call_since ~= before.roll_call_since
 end
 
--- Whether the caller is queued behind what looks like a dead waiter's reservation. If so, the watchers are notified
--- again, because the caller may have missed a deputy notification while its stream was opening.
+-- Whether the caller is queued behind what looks like a dead waiter's reservation. If so, the watchers are
+-- notified again, because the caller may have missed a deputy notification while its stream was opening.
 local function is_caller_stuck(lock)
   if not lock.caller_position then return false end
   local claim_ms = lock.caller.claim_ms
   local is_confirmation_overdue = Holders.last_granted_ago(lock.record) > claim_ms * CONFIRM_SHARE
-  -- A reservation has at most one claim window left. A confirmed lease about to expire looks the same, but that only
-  -- costs an extra message.
+  -- A reservation has at most one claim window left. A confirmed lease about to expire looks the same, but
+  -- that only costs an extra message.
   return is_confirmation_overdue and Holders.free_in(lock) <= claim_ms
 end
 
 -- Up to this position, a waiter polls unprompted within one claim window after the lease ends.
 local NEAR_FRONT = 10
 
--- Whether the caller is far back and all waiters ahead of it belong to one other client. If that client also holds the
--- lock and dies, nobody ahead is left to poll, so the caller must watch the lease.
+-- Whether the caller is far back and all waiters ahead of it belong to one other client. If that client also
+-- holds the lock and dies, nobody ahead is left to poll, so the caller must watch the lease.
 local function is_caller_behind_one_client(lock)
   local first, position = lock.record.first, lock.caller_position
   if not position or position <= NEAR_FRONT then return false end
@@ -58,8 +58,8 @@ local function is_caller_behind_one_client(lock)
   return true
 end
 
--- Milliseconds until the deputy should poll: the first waiter's remaining response time during a roll call, or
--- otherwise the time until the lock may be free.
+-- Milliseconds until the deputy should poll: the first waiter's remaining response time during a roll call,
+-- or otherwise the time until the lock may be free.
 local function deputy_polls_in(lock)
   if lock.record.roll_call_since > 0 and not lock.is_unfinished then
     return RollCall.remaining_ms(lock.record)
@@ -67,8 +67,8 @@ local function deputy_polls_in(lock)
   return Holders.free_in(lock)
 end
 
--- Notifies these waiters in order, one per client, until one receives the message and becomes the deputy. Returns
--- whether there's now a deputy.
+-- Notifies these waiters in order, one per client, until one receives the message and becomes the deputy.
+-- Returns whether there's now a deputy.
 local function tell_any(lock, waiters, in_ms, max_messages)
   local told_channels = {}
   -- The deputy and the first waiter must belong to different clients.

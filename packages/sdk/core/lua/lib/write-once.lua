@@ -1,8 +1,8 @@
 -- Lets a holder write other keys as part of its release, such that a retry gets the original result.
 --
--- The result is stored in a receipt, a per-attempt key passed last in KEYS. The receipt outlives the released lease, no
--- matter who acquires the lock next. A script can be interrupted after any command, so it follows four ordered steps.
--- With multiple locks, the first has the marker and the receipt.
+-- The result is stored in a receipt, a per-attempt key passed last in KEYS. The receipt outlives the released
+-- lease, no matter who acquires the lock next. A script can be interrupted after any command, so it follows
+-- four ordered steps. With multiple locks, the first has the marker and the receipt.
 --
 --   step                               what a retry does if the script was interrupted after this step
 --   1. mark the holder as writing      calls `write` with `was_stopped`, which must not apply anything twice
@@ -40,8 +40,8 @@ local SPARE_MS = 60000
 -- The status stored by an earlier execution, or false.
 local receipt
 
--- Call this first. Reads the receipt, the first record, and the given keys in one billed command, and returns those
--- keys' values. MGET reports non-string keys as missing.
+-- Call this first. Reads the receipt, the first record, and the given keys in one billed command, and returns
+-- those keys' values. MGET reports non-string keys as missing.
 function WriteOnce.read(...)
   local texts = redis.call('MGET', KEYS[#KEYS], KEYS[1], ...)
   receipt = texts[1]
@@ -53,8 +53,8 @@ local function store_receipt(status, expires_at)
   redis.call('SET', KEYS[#KEYS], status, 'PX', Form.digits(expires_at + SPARE_MS - Clock.now()))
 end
 
--- Returns the holder of a valid lease, or nil. A different fencing token doesn't match: it means the lock's data was
--- lost and the lock was then granted to a delayed request.
+-- Returns the holder of a valid lease, or nil. A different fencing token doesn't match: it means the lock's
+-- data was lost and the lock was then granted to a delayed request.
 local function find_holder(lock, lease)
   local holder = lock and Holders.find_own(lock, lease.attempt, lease.owner)
   if holder and holder.fence == lease.fence and holder.expires_at > Clock.now() then return holder end
