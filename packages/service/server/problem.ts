@@ -74,7 +74,7 @@ export function misconfigured(detail: string): Problem {
   );
 }
 
-/** For RFC 6750 §3 challenges. Their messages are fixed and never echo caller input. */
+/** The errors below include RFC 6750 §3 challenges. Their messages are fixed and never echo caller input. */
 
 const REALM = 'Bearer realm="holdfast"';
 

@@ -95,7 +95,7 @@ export interface CheckOptions {
    * leases aren't checked to last their full `ttlMs`.
    */
   readonly travelMs?: number;
-  /** A renewing lease must survive an outage that ends this long before it expires. Default: not checked. */
+  /** A renewing lease must survive an outage that ends this long before the lease expires. Default: not checked. */
   readonly recoveryMs?: number;
   /** How long a non-waiting call may take while the server is unresponsive. Default: not checked. */
   readonly tryMs?: number;

@@ -138,7 +138,10 @@ export interface Released extends OfOperation<"released"> {
   readonly outcome: "released" | "expired" | "lost" | "unknown";
 }
 
-/** The server canceled an operation for one or all of its locks. Only for recorders that see requests on the server. */
+/**
+ * The server processed a request to cancel an operation, for one or all of its locks. Only for recorders that see
+ * requests on the server.
+ */
 export interface Withdrawn extends OfOperation<"withdrawn"> {
   readonly name: string;
   readonly attempt?: string;

@@ -75,8 +75,8 @@ const limiters = /* @__PURE__ */ mapPerService<Ratelimit>(500);
 const refusals = /* @__PURE__ */ mapPerService<{ readonly since: number; readonly reset: number }>(1000);
 
 /**
- * Fails open if the database doesn't respond. The request then fails with the real cause, whereas wrongly rejecting a
- * renewal would lose the lease. Quorum locks keep working.
+ * Allows every request if the database doesn't respond, because wrongly rejecting a renewal would lose the lease.
+ * Requests that need the database then fail with the real cause, and quorum locks keep working.
  *
  * @returns The draft-ietf-httpapi-ratelimit-headers headers, or none if there's no limit.
  */

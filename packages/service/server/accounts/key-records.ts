@@ -22,7 +22,7 @@ const keyRecord = keyInfo.omit({ shown: true }).extend({
 export async function findKey(service: Service, id: string): Promise<KeyRecord | undefined> {
   const record = parse(await awaitReply(service.redis.hget<string>(recordsKey(service), id)));
   if (record === "newer") throw newerFormat("this API key");
-  // IDs are unique, so this service didn't write a record with a mismatched ID.
+  // IDs are unique, so a record with a different ID can't have been written by this service.
   return record?.id === id ? record : undefined;
 }
 

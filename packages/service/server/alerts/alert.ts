@@ -7,9 +7,9 @@ export interface Alert {
   readonly id: string;
   readonly rule: Rule;
   readonly tenant?: string;
-  /** The lock or job name. For a group, the first name. */
+  /** The lock or job name. For multiple problems, the name from the first one. */
   readonly name: string;
-  /** The first names in the group. Only set for groups. */
+  /** The first few lock or job names. Only set for multiple problems. */
   readonly names?: readonly string[];
   /** When the problem started, in milliseconds since the epoch. */
   readonly since: number;

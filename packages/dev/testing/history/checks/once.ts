@@ -74,7 +74,7 @@ export const withdrawals: Check = perName(({ history, name, states, withdrawn },
   const cancelled = new Map<string, Withdrawn>();
   let next = 0;
   states.forEach(({ at, holders, queue }, i) => {
-    // Start with the first state after the cancellation.
+    // Start with the state that was current when the cancellation was recorded.
     for (let one = withdrawn[next]; one && one.state <= i; one = withdrawn[++next])
       cancelled.set(encodeKey(one), one);
     if (cancelled.size === 0) return;

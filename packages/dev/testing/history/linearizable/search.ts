@@ -31,8 +31,8 @@ export interface Stuck {
  * leaves few choices, since a holder only blocks others or explains rejections. The search branches only when a
  * rejection is unexplained or leases of different weights could be released.
  *
- * Steps follow history order. If no configuration survives a step, the history is linearizable before that step but not
- * including it.
+ * Steps follow history order. If no configuration survives a step, that step is the first one that makes the history
+ * non-linearizable.
  */
 export function search(items: readonly Item[], limits: Limits): Found {
   const steps = listSteps(items);

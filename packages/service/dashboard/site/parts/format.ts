@@ -79,7 +79,7 @@ const SHAPELESS = new RegExp(
   "u",
 );
 
-/** Splits a string, replacing invisible characters with their code points at odd indexes. */
+/** Splits a string at invisible characters. Each odd-indexed part is one such character, shown as its code point. */
 export function shaped(value: string): string[] {
   return value.split(SHAPELESS).map((part, index) => (index % 2 === 0 ? part : codePoint(part)));
 }

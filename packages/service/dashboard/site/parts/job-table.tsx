@@ -60,7 +60,7 @@ function Row({ row }: { row: JobRow }) {
 
 type Job = Pick<JobRow, "overdue" | "lastSucceededAt" | "runs">;
 
-/** Shows the latest run, or `missed` if the job is overdue, since an old success would be misleading. */
+/** Shows the latest run. An overdue job shows `missed` unless that run failed, since an old success would mislead. */
 export function Latest({ job }: { job: Job }) {
   const latest = findLatest(job.runs);
   const state = stateOfJob(job);
