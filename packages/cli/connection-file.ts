@@ -5,7 +5,9 @@ import { isDedicatedDatabaseVariable, isHoldfastVariable } from "./variable-name
 
 const NAME = String.raw`[\p{L}\p{M}\p{N}_.-]+`;
 const WORDS = new RegExp(NAME, "gu");
-/** An assignment that follows another on its line, as a shell allows. The parser treats it as part of the first value. */
+/**
+ * An assignment that follows another on its line, as a shell allows. The parser treats it as part of the first value.
+ */
 const LATER_NAMES = new RegExp(String.raw`(?<=[\s;])${NAME}(?==)`, "gu");
 const ASSIGNED_NAMES = new RegExp(String.raw`^([ \t]*(?:export[ \t]+)?)(${NAME})(?=[ \t]*[=:])`, "gmu");
 

@@ -11,8 +11,8 @@ const CLI_CONNECTION = ["HOLDFAST_URL", "HOLDFAST_API_KEY", "HOLDFAST_REDIS_URL"
 const ALWAYS_VALIDATED = [...CLI_CONNECTION, UPSTASH_VARIABLES.url, UPSTASH_VARIABLES.token];
 
 /**
- * Merges the environment with a file's settings. Non-empty environment variables take precedence, as with `node
- * --env-file`. The child process doesn't inherit the file's settings.
+ * Merges the environment with a file's settings. Non-empty environment variables take precedence, as with
+ * `node --env-file`. The child process doesn't inherit the file's settings.
  *
  * @throws Failure if the file is unreadable, has an invalid line, or contains no connection.
  */

@@ -10,8 +10,8 @@ export function proxyHint(): string {
 }
 
 /**
- * Routes requests through the proxy set in the environment, like curl and npm. Node's `fetch` only does this on
- * request. Older Node versions don't support it, which {@link proxyHint} explains.
+ * Routes requests through the proxy set in the environment, like curl and npm. Node's `fetch` ignores the proxy
+ * unless explicitly enabled. Older Node versions don't support it, which {@link proxyHint} explains.
  *
  * @param direct - Always bypass the proxy for loopback addresses.
  */

@@ -98,7 +98,7 @@ function watchLoss(child: Child, held: Held, graceMs: number) {
     if (killAt !== undefined) return;
     killAt = performance.now() + graceMs;
     clearTimeout(timer);
-    // Finding descendants is slow on a busy machine, so both set the timer and kill the command before searching.
+    // Finding descendants is slow on a busy machine, so start the timer and kill the command before looking for them.
     timer = setTimeout(() => {
       child.send("SIGKILL");
       signalAll(child, "SIGKILL", "all");

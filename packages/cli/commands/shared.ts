@@ -12,7 +12,7 @@ export interface Given {
   end(exitCode: number): void;
 }
 
-/** The flag can't be named `--env-file`, because Node would intercept it. */
+/** `--connection` can't be named `--env-file`, because Node would intercept it. */
 export function addConnectionOptions(command: Command): Command {
   return command
     .option("--connection <file>", "also read the connection from a file with NAME=value lines")

@@ -30,7 +30,7 @@ export type FetchFault = FaultTarget &
         afterExecuting?: boolean;
       }
     | {
-        /** Waits before (`delay-request`) or after (`delay-reply`) running the request, even if the caller aborts. */
+        /** `delay-request` waits, then runs the request even if the caller aborted. `delay-reply` runs it first. */
         action: "delay-request" | "delay-reply";
         /** In milliseconds, 0 or more. */
         delayMs: number;
@@ -73,7 +73,7 @@ export function applyFault(fault: FetchFault, next: Send, clock: Pick<Clock, "se
     const answers: Response[] = [];
     const execute = async () => {
       const answer = await next();
-      // Buffer the response so a delay affects only the reply. Event streams only support `delay-request`.
+      // Buffer the response so a delay affects only the reply. An event stream can only be delayed before it starts.
       answers.push(fault.action === "delay-request" ? answer : await buffered(answer));
     };
     return disturb([{ error, ...fault }], fetchWire(clock), execute, () => {

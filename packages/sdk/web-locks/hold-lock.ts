@@ -32,7 +32,7 @@ class GrantedLock implements Lock {
   }
 }
 
-/** Maximum time to delay the callback's result for the release, which is queued behind earlier requests. */
+/** How long to wait for the release before settling the request. The release is queued behind earlier requests. */
 const PATIENCE_MS = 750;
 
 /**

@@ -25,8 +25,8 @@ export interface LockOptions {
   /** Passes `null` to the callback instead of waiting if the lock is held or has waiters. Default: false. */
   readonly ifAvailable?: boolean | undefined;
   /**
-   * Takes the lock from its holders, ahead of all waiters. The holders' requests reject with an `AbortError`. Default:
-   * false.
+   * Takes the lock from its holders, ahead of all waiters. The holders' requests reject with an `AbortError`.
+   * Default: false.
    */
   readonly steal?: boolean | undefined;
   /** Aborts the wait, rejecting with the signal's reason. Has no effect once the lock is acquired. */

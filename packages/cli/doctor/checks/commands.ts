@@ -12,8 +12,8 @@ import {
 } from "../finding.ts";
 
 /**
- * Calls each command the way the lock scripts do. Writes nothing if it can neither delete keys nor set a TTL. Returns
- * the command name and error for each failure.
+ * Calls each command that the lock scripts use, the same way they do. Writes nothing if it can neither delete keys nor
+ * set a TTL. Returns the command name and error for each failure.
  */
 const SCRIPT = `
 local text, hash, set = KEYS[1], KEYS[2], KEYS[3]

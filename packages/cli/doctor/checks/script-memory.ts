@@ -9,7 +9,7 @@ return #kept
 `;
 
 /**
- * Memory needed if the interpreter frees nothing during a script. The entries are 10 times what a free lock needs,
+ * Memory needed if the interpreter frees nothing during a script. The entries cover a free lock (with a 10x margin),
  * `acquireAll` with 100 locks, and a 1,000-write transaction. `cure` applies if the server allows less.
  */
 const NEEDS = [

@@ -35,7 +35,7 @@ export function repeatedContract({ enqueue, locks, name, store }: ContractClient
     expect(await first.release()).toBe("released");
     expect(await watch.inspect(lock)).toMatchObject(unused);
 
-    // Hold a write lock, because readers don't block each other.
+    // To make a reader wait, hold a write lock, because readers don't block each other.
     const held = await (acquires[kind === "reader" ? "writer" : kind] as Acquire)(await locks(), lock);
     const [waiting] = await enqueue(lock, () => acquire(mine, lock));
     await held.release();
