@@ -17,7 +17,7 @@ export interface Closable {
    * `invalid-argument`. A running function has until the `until` signal aborts to finish and have its result stored.
    * After that, its own signal aborts, and it gets half a second to clean up. A value returned after that abort isn't
    * recorded as a success: the call rejects with `LockLostError`, and the next run has `interrupted` set. A `locks`
-   * client you passed in stays open. Calling `close` again has no effect.
+   * client you passed in stays open. Calling `close` again has no further effect.
    *
    * @throws HoldfastError `unavailable` if one of the client's own locks couldn't be released in time (less than a
    * second after `until`). Its lease then expires.

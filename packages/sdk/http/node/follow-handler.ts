@@ -38,7 +38,7 @@ export interface NodeCall<Given> {
 }
 
 export interface NodeWork extends Work {
-  /** Settles with the handler. A resolved value is a response the framework will send. */
+  /** Settles as the handler does. A resolved value is a response the framework will send. */
   readonly result: Promise<unknown>;
   /** Lets the response end. */
   release(): void;
@@ -63,7 +63,7 @@ export function followHandler<Given extends object>(
     return awaitedReply.watch(callbacks);
   });
   const stopWatchingSocket = watchDestroy(target.req?.socket, () => lastAct.note("hang up"));
-  // In any other case, a destroyed socket means the client disconnected, and a callback may still respond.
+  // Unless the handler ended by hanging up, a destroyed socket is a client disconnect, so a callback may still respond.
   void lastAct.known.then((act) => {
     isRunning = false;
     if (act === "hang up") recording.stop();

@@ -27,7 +27,7 @@ export interface NodeExchange<Args extends readonly [ParsedRequest, object]>
   readonly headers: OutgoingHttpHeaders;
 }
 
-/** Settles with the handler. If the handler doesn't run, resolves to `undefined` once a response is sent. */
+/** Settles as the handler does. If the handler doesn't run, resolves to `undefined` once a response is sent. */
 export async function handleOnNode<Args extends readonly [ParsedRequest, object]>(
   guard: Guard<Args>,
   { args, request, response, headers, callHandler, hasTimedOut }: NodeExchange<Args>,

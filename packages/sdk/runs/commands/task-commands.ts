@@ -19,7 +19,7 @@ export type AttemptEnd = "succeeded" | "failed" | "abandoned" | "withdrawn";
 /** A request to start an attempt. */
 export interface BeginAsk {
   readonly task: Task;
-  /** The task lock's fencing token. Without a lease, pass 0 to only learn why the task can't start. */
+  /** The lease's fencing token, or 0 without a lease. With 0, the request only reports why the task can't start. */
   readonly fence: number;
   /** The attempt number within this lease, starting at 1. */
   readonly round: number;

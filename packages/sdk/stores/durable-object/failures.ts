@@ -69,7 +69,7 @@ export function isQuotaFailure(error: unknown): boolean {
 }
 
 /**
- * Returns the runtime's explanation for a failed call. It's usually quoted in full, since Cloudflare's support needs the
+ * Returns the runtime's explanation for a failed call. It's usually quoted in full, since Cloudflare support needs the
  * reference in it, but an error thrown by the wrong class may echo the request.
  */
 export function explain(error: unknown, body: string): string {

@@ -36,7 +36,8 @@ local TASK_FIELDS = {
   Hash.text('forgotten_by', 'forgotten'),
   -- `once` only: the latest attempt whose result is shared with waiting calls but not retained.
   Hash.number('shared_attempt', 'shared', 0),
-  -- The shared result's types. In `result_types`, legacy builds would leave them attached to a later result.
+  -- The shared result's types. If they were stored in `result_types`, legacy builds would leave them
+  -- attached to a later result.
   Hash.text('shared_types', 'sharedtypes'),
   Hash.number('started_at', 'started'),
   Hash.number('ended_at', 'ended'),

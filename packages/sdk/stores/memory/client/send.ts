@@ -2,8 +2,8 @@ import type { RunOptions, Script, Store } from "../../../core/store/store.ts";
 import type { Call, Commands } from "../commands.ts";
 import type { Step } from "../database/database.ts";
 
-// Every command goes through the store's `run` as a script carrying a call instead of Lua. This lets a wrapper (`{
-// ...store, run }`) count, delay, duplicate, or fail requests, as with any other store.
+// Every command goes through the store's `run` as a script carrying a call instead of Lua. This lets a wrapper
+// (`{ ...store, run }`) count, delay, duplicate, or fail requests, as with any other store.
 
 export interface CallScript extends Script {
   readonly call: Call;

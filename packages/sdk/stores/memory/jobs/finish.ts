@@ -85,7 +85,8 @@ export function recordEnding(step: Step, task: TaskState, ending: Ending, endedA
 type EndedRun = FinishAsk & Ending & { readonly endedAt: number; readonly countsFor: number };
 
 /**
- * A retry records the outcome again if the job has since been removed. In Redis, that looks like an interrupted script.
+ * A retry records the outcome again if the job has since been removed. This matches Redis, where a removed job looks
+ * like an interrupted script.
  */
 function isMissingInJob(step: Step, { task, state, endedAt, countsFor }: EndedRun): boolean {
   if ("once" in task) return false;

@@ -5,8 +5,8 @@ import type { BeginAsk } from "../../../runs/commands/task-commands.ts";
 const EVERY_DAY = /^(\S+ ){2,3}\* \* \*$/;
 
 /**
- * Workers on 4bda6a2b don't tell the Durable Object how long to list a job: a week, or until 90 days after its next
- * scheduled run. The object can't parse schedules, so it allows a day or a year for that run.
+ * Workers built from commit 4bda6a2b don't tell the Durable Object how long to list a job: a week, or until 90 days
+ * after its next scheduled run. The object can't parse schedules, so it assumes that run is a day or a year away.
  */
 export function legacyListedMs({ schedule }: BeginAsk): number {
   if (schedule === null) return 7 * DAY_MS;
