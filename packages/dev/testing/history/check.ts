@@ -31,11 +31,10 @@ export interface Violation {
  */
 export type Report = (texts: TemplateStringsArray, at: number, ...parts: readonly Part[]) => void;
 
-/** A value in a message. Operations, lock names, and times get special formatting. */
 type Part =
   | { readonly op: Operation }
   | { readonly ops: readonly Operation[] }
-  /** Other involved operations, omitted from the message. */
+  /** Operations to record as involved without naming them in the message. */
   | { readonly besides: readonly Operation[] }
   | { readonly name: string }
   | { readonly at: number }

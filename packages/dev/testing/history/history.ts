@@ -76,7 +76,7 @@ export function readHistory(events: readonly HistoryEvent[], toleranceMs: number
 
 type OfOperation = Exclude<Extract<HistoryEvent, { op: Operation }>, { type: "invoked" | "withdrawn" }>;
 
-/** Stores the first event of each kind. A check reports duplicates. */
+/** Adds an event to its operation's record. For one-time events, keeps only the first; a check reports duplicates. */
 function note(record: OperationRecord, event: Noted<OfOperation>, toleranceMs: number): void {
   const { reliance, conversions } = record;
   switch (event.type) {

@@ -70,7 +70,7 @@ type OfClient = (client: string) => Intervals;
 export class FaultIndex {
   /** When the server lost leases or its clock jumped. */
   readonly exclusion: Intervals;
-  /** When the server lost queue entries or more. */
+  /** When the server lost queue entries. Includes the `exclusion` faults. */
   readonly order: Intervals;
   /** When a client was dead or frozen. */
   readonly down: OfClient;

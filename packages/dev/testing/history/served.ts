@@ -1,7 +1,7 @@
 import type { Operation, ServerHolder, ServerState, ServerWaiter } from "./events.ts";
 import { bounded } from "./operation-record.ts";
 
-/** A period when the server held a lock for an operation, unchanged. */
+/** A period when the server held a lock for an operation, with the same fencing token and weight. */
 export interface Serve {
   readonly op: Operation;
   readonly attempt: string | undefined;
@@ -96,7 +96,10 @@ export function readServed(states: readonly ServerState[]): Served {
   }
 }
 
-/** The holder's index in the previous state. The order rarely changes, so the search starts at the same index. */
+/**
+ * Returns the holder's index in `before`, or `before.length` if it's new. The order rarely changes, so the search
+ * starts at `guess`.
+ */
 function findPlace(
   { op, attempt, fence, weight }: ServerHolder,
   before: readonly Serve[],

@@ -1,7 +1,7 @@
 import { redisServerPath } from "./redis-process.ts";
 import { startRedisServer } from "./redis-server.ts";
 
-/** A real engine to run a test suite on. */
+/** A Redis or Valkey server to run a test suite on. */
 export interface TestEngine {
   /** The name shown in the suite title. */
   readonly name: "embedded Valkey" | "redis-server";

@@ -19,7 +19,6 @@ async function start(...options: Parameters<typeof startRedisServer>): Promise<R
   return server;
 }
 
-/** Sends inline commands and returns the reply lines. */
 async function ask(port: number, ...commands: string[]): Promise<string[]> {
   const replies = await exchange(port, commands.map((command) => `${command}\r\n`).join(""));
   return replies.split("\r\n").slice(0, -2);

@@ -62,7 +62,6 @@ export async function startRedisCluster(options: RedisClusterOptions = {}): Prom
   };
 }
 
-/** Waits for `ready`, and stops the servers if it rejects. */
 async function together(servers: readonly RedisServer[], ready: Promise<void>) {
   const stop = () => stopAll(servers);
   await ready.catch(async (error) => {

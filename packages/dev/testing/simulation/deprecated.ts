@@ -17,7 +17,6 @@ interface Answer {
 /** A response that also works as a promise of itself. */
 export type CarriedOut = Answer & Promise<Answer | undefined>;
 
-/** The server features that `carryOut` needs. */
 interface Server {
   readonly table: CommandTable;
   readonly time: { entered(): void };
@@ -71,7 +70,7 @@ export function createCarryOut({ table, time, isDown, withStops, execute, send }
   }
 
   function carryOut(request: ReadRequest, stopAfter?: number | FindScriptFault) {
-    // Only the release that returned promises supported these faults and transactions.
+    // Only the promise-based release supported fault functions and transactions, so pass those to `execute`.
     if (typeof stopAfter === "function") return execute(request, stopAfter);
     if (stopAfter === undefined && TRANSACTION.test(request.url)) return execute(request);
     time.entered();

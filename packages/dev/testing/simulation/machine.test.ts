@@ -76,7 +76,6 @@ describe("a simulated machine", () => {
 });
 
 describe("the machine of a Worker", () => {
-  /** Simulates 20 s of computation, then runs `next`. */
   async function afterComputing(next: (made: Machine, passedMs: () => number) => void) {
     const time = createVirtualTime();
     const made = createMachine(time, createRandom(1, "machine"), 0, true);

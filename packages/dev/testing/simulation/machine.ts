@@ -61,7 +61,6 @@ export function createMachine(
   let backlog: { what: () => void; timer: boolean }[] = [];
   const timers = new Map<number, Timer>();
   let handles = 0;
-  /** Resumes the caller of `block`. */
   let unblock: (() => void) | undefined;
 
   const monotonic = () => startMs + ((clockStoppedAt ?? time.nowMs) - stoppedMs) * rate;

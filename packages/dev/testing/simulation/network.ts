@@ -13,7 +13,7 @@ export interface Network {
 }
 
 const MAX_DELAY_MS = 4000;
-/** Most scripts run fewer commands. */
+/** The most commands that a script can run before a `stop-script` fault stops it. Most scripts run fewer. */
 const LATEST_STOP = 12;
 const MAX_REPEAT_MS = 1500;
 

@@ -46,7 +46,10 @@ export function planNodeDisasters(scene: NodeScene): void {
   const plots = reckless && kinds.has("isolate-server");
   const brokenUntil = new Map<string, number>();
 
-  /** Picks any node if few are unhealthy, otherwise an already unhealthy one. */
+  /**
+   * Picks a node for a fault. If the fault `counts` as making it unhealthy and `most` nodes already are, picks one of
+   * those.
+   */
   function choose(chosen: number, lastsMs: number, counts: boolean): Node | undefined {
     const broken = nodes.filter(({ name }) => (brokenUntil.get(name) ?? 0) > time.nowMs);
     const candidates = counts && broken.length >= most ? broken : nodes;

@@ -7,7 +7,7 @@ export type Platform = "server" | "worker" | "lambda";
 
 const FAULTS: Partial<Record<Platform, PlatformFault>> = { worker: "compute", lambda: "freeze-idle" };
 const PAUSE_MS = [1000, 30_000] as const;
-/** Connections survive shorter freezes. */
+/** A freeze at least this long drops the client's event streams. */
 const DROPS_AFTER_MS = 3000;
 
 /** Creates `SimulatedClient.pause`. */

@@ -103,7 +103,6 @@ interface Copied {
   readonly expiresAt: string;
 }
 
-/** Shared by all servers. */
 let facts: ReturnType<typeof readServerFacts> | undefined;
 
 /** @param clock default: the true time. */
@@ -142,7 +141,7 @@ export async function startServer(
       listener(args, plainValue(reply) as ServerReply, seen.splice(0, looks[i]?.length), isDuplicate);
   }
 
-  /** In bytes; 0 means no limit. */
+  /** "0" means no limit. */
   function limitMemory(bytes: string): void {
     main.call("CONFIG", "SET", "maxmemory", bytes);
   }
@@ -285,7 +284,6 @@ type Subscribers = ReturnType<typeof createSubscribers>;
 function createSubscribers(valkey: Valkey) {
   const all = new Set<{ connection: ValkeyConnection; onMessage(message: string): void; onEnd(): void }>();
   return {
-    /** Returns an unsubscribe function. */
     add(channel: string, onMessage: (message: string) => void, onEnd: () => void) {
       const subscriber = { connection: valkey.connect(), onMessage, onEnd };
       subscriber.connection.call("SUBSCRIBE", channel);

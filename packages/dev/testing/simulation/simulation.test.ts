@@ -5,7 +5,6 @@ import { startSimulation } from "./simulation.ts";
 
 const BODY = JSON.stringify(["INCR", "count"]);
 
-/** Sends increments one by one and returns what the client saw. */
 async function increments(seed: number, faults: readonly FaultKind[], without?: ReadonlySet<string>) {
   const simulation = await startSimulation({ seed, faults, faultsMs: 0, ...(without && { without }) });
   const { fetch, url, clock } = simulation.addClient("a");

@@ -183,7 +183,6 @@ async function startNodes(
   );
 }
 
-/** A client uses one `fetch` for all servers. */
 function fetchOver(urls: readonly string[], networks: readonly Network[]): typeof globalThis.fetch {
   const [only] = networks as [Network];
   if (networks.length === 1) return only.fetch;

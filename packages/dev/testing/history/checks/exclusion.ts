@@ -69,7 +69,9 @@ export const renewal: Check = perName(({ history, name, states }, measures, repo
 /** The server's clock may be slower by this factor. */
 const LONGEST = 1.02;
 
-/** When a renewing lease must end. Infinite if the holder extends it manually. */
+/**
+ * When a renewing lease must end. Infinite if it has no limit, is extended manually, or a fault affected its client.
+ */
 function holdEnd(
   { faults }: History,
   { client, invoked, granted, extending }: OperationRecord,

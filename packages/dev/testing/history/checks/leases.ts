@@ -44,7 +44,7 @@ function gapIn(
   return { at: covered, text };
 }
 
-/** Whether the holder's clocks were stopped at a time before the lease expired. */
+/** Whether the holder's clocks stopped before the lease expired, so it couldn't detect the expiration. */
 function isEndHidden({ at, until, clockLagMs }: Granted): boolean {
   return clockLagMs !== undefined && at - clockLagMs < until;
 }
@@ -128,8 +128,8 @@ export const loss: Check = (history, { toleranceMs }, report) => {
 };
 
 /**
- * Whether, at release, the holder's clocks were stopped at a time before `due` and the server still stored the lease.
- * If so, no other client can have replaced it.
+ * Whether the holder's clocks had stopped by `due` and the server still stored the lease at release. If so, no other
+ * client can have acquired the lock.
  */
 function isLossHidden(
   history: History,

@@ -61,7 +61,7 @@ function findDue(history: History, record: OperationRecord, measures: Measures):
     const how = `ended as ${ended.type}`;
     return { at: ended.at, how, by: goneBy(history, client, ended.at, measures) };
   }
-  // A lost release can't be explained unless all faults are known.
+  // A release has a deadline only if the history records all faults, because a fault could have dropped the request.
   if (!released || measures.promptMs === undefined) return undefined;
   const how = `got the answer ${released.outcome} to its release`;
   const by = released.outcome === "released" ? released.at : goneBy(history, client, released.at, measures);

@@ -34,7 +34,8 @@ const servedOnce = perName(({ history, name, served }, measures, report) => {
     if (!before || history.faults.exclusion.overlap(before.from, serve.from)) continue;
     const { op, from, fence, attempt, weight, continues } = serve;
     const { conversions = [], names = [] } = history.operations.get(op) ?? {};
-    // The `conversions` check covers these. Locks acquired one at a time get a common token.
+    // A conversion may change the token (see the `conversions` check). So may acquiring multiple locks one at a time,
+    // because they get a common token.
     const converted =
       continues && (continues.weight !== weight || conversions.length > 0 || names.length > 1);
     if (from < before.to) report`${from}: the server held ${{ name }} for ${{ op }} twice at ${{ at: from }}`;
@@ -48,7 +49,7 @@ const servedOnce = perName(({ history, name, served }, measures, report) => {
   }
 });
 
-/** New waiters are added at the end, so only the last one is checked. */
+/** An operation never joins the queue while it holds or waits for the lock. Checks only the last (newest) waiter. */
 const queuedOnce = perName(({ history, name, states }, _, report) => {
   let before: readonly ServerWaiter[] = [];
   for (const { at, queue, holders } of states) {

@@ -105,8 +105,8 @@ function grantsInOrder(
 
 /**
  * Checks FIFO order as clients see it: a client that knew it was queued before another called acquire gets the lock
- * first. Applies only to exclusive leases, since others may share the lock, and only without server states, which are
- * more precise. Any fault on the waiting client, even a lost notification, may cost it its position.
+ * first. Applies only to exclusive leases, since non-exclusive ones can overlap, and only without server states, which
+ * are more precise. Any fault on the waiting client, even a lost notification, may cost it its position.
  */
 export const overtaking: Check = perName(({ history, name, states, asked }, _, report) => {
   if (states.length > 0) return;

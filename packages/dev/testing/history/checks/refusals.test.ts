@@ -4,7 +4,6 @@ import { a1, fault, of, server, verdict } from "../test-support/hand-made.ts";
 
 describe("the check `refusals`", () => {
   const held = [a1.asks(0), server(5, [a1.holds(1000, 1)]), a1.granted(10, 990, 1)];
-  /** Runs the check with `op` rejected after these events. */
   const check = (op: string, ...events: HistoryEvent[]) =>
     verdict("refusals", [...held, ...events, of(op).asks(50, { waits: false }), of(op).failed(60)], {
       promptMs: 100,

@@ -17,7 +17,7 @@ export const claims: Check = perName(({ history, name, served, states }, measure
     const knownSince = Math.min(record.granted?.at ?? from, from);
     if (history.faults.exclusion.overlap(knownSince, serve.to)) continue;
     const limit = from + claimMs + measures.toleranceMs;
-    // No grant event is recorded for one of multiple locks, or if the client doesn't know the outcome.
+    // Assume the client claimed the lock if the history can't tell: the call has multiple locks or an unknown outcome.
     const claimed =
       record.names.length > 1 ||
       record.ended?.type === "unknown" ||
@@ -61,7 +61,7 @@ export const handOn: Check = perName(({ history, name, states, served }, measure
   for (const state of states) {
     const { at } = state;
     const [holder] = before?.holders ?? [];
-    // One step may serve a limited number of waiters. The `stalls` check covers the rest.
+    // A script may serve only a limited number of waiters. The `stalls` check covers those still queued.
     const hasServedSeveral = (before?.queue.length ?? 0) - state.queue.length > 1;
     before = state;
     const first = state.queue[0] && history.operations.get(state.queue[0].op);
@@ -77,7 +77,7 @@ export const handOn: Check = perName(({ history, name, states, served }, measure
   }
 });
 
-/** The client's clock may be slower by this factor, and its last request may find the lock free. */
+/** The client's clock may be slower by this factor. */
 const LONGEST = 1.02;
 
 /** A queue entry is valid only while its operation waits, and respects the operation's `maxWaiters`. */

@@ -17,7 +17,6 @@ type Of<Type> = HistoryEvent & { readonly type: Type };
 
 /** Builds an operation's events and server-side lease. "a1" belongs to client "a". */
 export const of = (op: Operation) => {
-  /** Returns a builder for one event type. `rest` maps the arguments after the time to fields. */
   const event =
     <Type extends HistoryEvent["type"], Values extends readonly unknown[]>(
       type: Type,
