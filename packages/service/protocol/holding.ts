@@ -15,7 +15,7 @@ import {
   within,
 } from "./values.ts";
 
-/** The service only learns about a lease granted by notification when its holder next sends a request. */
+/** After a notification grants a lease, the holder's next request tells the service how long it waited. */
 const woken = {
   waitedMs: waitedMs
     .optional()

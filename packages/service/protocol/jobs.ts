@@ -54,7 +54,6 @@ export const jobState = z
     "The state of its latest run, or `missed` if none started at its latest scheduled time; null if nothing is known.",
   );
 
-/** Computed from the schedule and history. */
 const due = {
   state: jobState,
   error: z.string().nullable().describe("The latest error or crash since the last success."),

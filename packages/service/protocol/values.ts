@@ -43,7 +43,7 @@ export const within = ({ min, max }: Range) => z.int().min(min).max(max);
 
 export const ttlMs = within(LIMITS.ttlMs);
 export const fence = z.int().min(1).openapi({ example: 1_795_256_582_079_548 });
-/** A page cursor: either a 64-bit number with an optional prefix matching `before`, or a match for `other`. */
+/** A page cursor: a 64-bit number preceded by the pattern `before`, or a string matching the pattern `other`. */
 const cursorSchema = (before = "", other = "") => {
   const pattern = new RegExp(`^${before}(\\d{1,20})$${other && `|^${other}$`}`);
   return z
@@ -78,7 +78,7 @@ export const since = z
     example: 1_795_256_641_773,
   });
 export const duration = z.int().min(0);
-/** How long the client has waited, which only it knows if it waits between requests. Maximum: 2,147,483,647. */
+/** How long the client has waited. The service can't measure waits between requests. Maximum: 2,147,483,647. */
 export const waitedMs = z.int().min(0).max(2_147_483_647);
 export const mode = z.enum(["exclusive", "shared"]);
 export const kind = z.enum(["mutex", "readwrite", "semaphore"]);

@@ -45,8 +45,6 @@ test("a key without the right to a decoded name is refused", async () => {
   expectProblem(await service.call("GET", "/v1/locks/-?name=other", undefined, headers), 403, "forbidden");
 });
 
-// Expects a 422 and returns its field errors.
-
 const errorsOf = async (path: string, body?: unknown) => {
   const answer = await service.call(body === undefined ? "GET" : "POST", path, body);
   expectProblem(answer, 422, "invalid-argument");

@@ -16,7 +16,7 @@ export interface ProblemExtras {
 /** Errors where a quick retry may succeed. */
 const TEMPORARY = /^(rate-limited|unavailable|stopping|under-replicated|newer-format)$/;
 
-/** A platform's explanation is always quoted after one of these phrases and its system error code. */
+/** Matches the platform's error text, which always follows one of these phrases and any system error code. */
 const EXPLANATION = /(the (?:connection|request) failed(?: \([A-Z_]+\))?): .*/s;
 
 /** An error sent as `application/problem+json` (RFC 9457). Its message is visible to the caller. */

@@ -8,7 +8,6 @@ const service = testApp({ history: false });
 const { post } = service;
 afterEach(() => service.gateway.faults.clear());
 
-/** Sends a request to a differently configured service. */
 async function elsewhere(options: Partial<LockServiceOptions>, path: string, method = "GET") {
   const app = lockService(() => ({ ...service.options(), ...options }));
   return send(app, method, path);
@@ -19,7 +18,6 @@ async function keyWith(rights: object): Promise<Record<string, string>> {
   return { authorization: `Bearer ${json.key}` };
 }
 
-/** A request that triggers each error code. */
 const provoked: Record<ProblemCode, () => Promise<Answer>> = {
   "malformed-json": () => post(`${newLock().path}/acquire`, "{"),
   "malformed-path": () => service.call("GET", "/v1/locks/%ff"),

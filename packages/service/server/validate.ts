@@ -93,10 +93,12 @@ export const limitedBody: MiddlewareHandler = async (c, next) => {
   await next();
 };
 
-/** Maximum bytes to drain from a rejected body. */
 const MAX_DISCARDED = 64 * 1_048_576;
 
-/** Clients finish sending before they read the response, so closing early would look like a failed connection. */
+/**
+ * Reads and discards the body of a rejected request. Clients finish sending before they read the response, so closing
+ * early would look like a failed connection.
+ */
 export const drainRefusedBody: MiddlewareHandler = async (c, next) => {
   const request = c.req.raw;
   await next();

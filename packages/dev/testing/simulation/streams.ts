@@ -135,7 +135,6 @@ export function createStreams(ends: Ends, link: Link): Streams {
     });
   }
 
-  /** Delivers a published message to the client, injecting any planned faults. */
   function wakeUp(
     data: string,
     line: (data: string) => void,

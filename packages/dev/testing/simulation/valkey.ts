@@ -133,7 +133,6 @@ export async function bootValkey(wallMs: () => number): Promise<Valkey> {
   const step = exports.rk_step as () => void;
 
   let runs = 0;
-  /** The memory address of the server's run ID. */
   let runIdAt: number | undefined;
   function runId(): string {
     const connection = connect();

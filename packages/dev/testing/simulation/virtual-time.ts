@@ -11,8 +11,8 @@ export interface VirtualTime extends Pick<Timeline, "nowMs" | "events" | "at"> {
 }
 
 /**
- * Immediates per event loop iteration. Node drains microtasks between immediates, so every promise that can settle
- * does. A full iteration per event would take longer than the event itself.
+ * How many `setImmediate` callbacks run per event loop iteration. Node drains microtasks between them, so promises
+ * settle without a full iteration per event, which would take longer than the event itself.
  */
 const TURNS = 50;
 

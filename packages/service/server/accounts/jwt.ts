@@ -132,7 +132,10 @@ function remoteKeys(url: URL): JWTVerifyGetKey {
   };
 }
 
-/** jose's cooldown only follows successful fetches, so a burst of tokens would flood a failing server. */
+/**
+ * Returns a `fetch` that backs off after a failure. jose's cooldown only follows successful fetches, so a burst of
+ * tokens would flood a failing server.
+ */
 function pausingFetch(): (url: string, options: RequestInit) => Promise<Response> {
   let closedUntil = 0;
   let reason = "";

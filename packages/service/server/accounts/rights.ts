@@ -54,9 +54,9 @@ export function checkName(c: ServiceContext, name: string): void {
 const MAX_MINUTES_PAST_EXPIRY = 5;
 
 /**
- * Without `maxTtlMs`, the token's expiration sets the limit. Exceeding that limit returns 401 so clients fetch a new
- * token and continue. Granting a shorter lease would be unsafe, because it would expire while the holder still relies
- * on it.
+ * Rejects a TTL above `maxTtlMs`. Without `maxTtlMs`, the token's expiration sets the limit, and exceeding it returns
+ * 401 so clients fetch a new token. Granting a shorter lease would be unsafe, because it would expire while the holder
+ * still relies on it.
  */
 export function checkTtl(c: ServiceContext, ttlMs: number, field = "ttlMs"): void {
   const principal = c.get("principal");

@@ -60,7 +60,7 @@ export function alertFor(
 /** Slack rejects the entire message if a link reaches 3,000 characters. */
 const MAX_PATH_LENGTH = 2000;
 
-/** Links to the list instead if the name is too long or contains an unpaired surrogate. */
+/** Returns the name as a URL path, or "" (linking to the list) if it's too long or has an unpaired surrogate. */
 function toPath(name: string): string {
   const path = name.isWellFormed() ? `/${encodeURIComponent(name)}` : "";
   return path.length > MAX_PATH_LENGTH ? "" : path;

@@ -10,7 +10,10 @@ export interface Credentials {
   readonly tenant: string;
 }
 
-/** An error response, or status 0 if the service didn't respond. `code` is `unknown` if another server responded. */
+/**
+ * A failed request. `status` is 0 if the service didn't respond. `code` is `unknown` if the response came from
+ * something other than the service, such as a proxy.
+ */
 export class ApiError extends Error {
   readonly status: number;
   readonly code: string;
@@ -108,7 +111,10 @@ function signOnNeeded(): ApiError {
   );
 }
 
-/** Proxies merge slashes and remove dot segments, even encoded ones, but leave query strings alone. */
+/**
+ * Matches names that must go in the query string, because proxies merge slashes and remove dot segments (even encoded
+ * ones) in paths.
+ */
 const CHANGED_IN_PATHS = /(?:^|\/)\.{0,2}(?:\/|$)/;
 
 export function buildPath(kind: "locks" | "jobs", name: string): string {
@@ -117,7 +123,6 @@ export function buildPath(kind: "locks" | "jobs", name: string): string {
   return `/v1/${kind}/-?${kind === "jobs" ? "job" : "name"}=${encoded}`;
 }
 
-/** Treats a truncated response as no response. */
 async function readJson<T>(answer: Response): Promise<T> {
   try {
     return (await answer.json()) as T;

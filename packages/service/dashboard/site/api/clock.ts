@@ -20,7 +20,10 @@ interface Timed {
   readonly jobs?: readonly Timed[];
 }
 
-/** Updates the offset if the response includes the service's time. Faster responses are more accurate. */
+/**
+ * Updates the local clock's offset from the service's time, if the response has it. Uses the fastest response so far,
+ * which is the most accurate.
+ */
 export function setClock(
   { jobs = [], asOf, now: then = asOf ?? jobs[0]?.now }: Timed,
   askedAt: number,

@@ -89,7 +89,6 @@ export function outline(api: Api, schema: Schema, indent = ""): string {
   return [...own, ...parts.map((part) => outline(api, part, indent))].join("");
 }
 
-/** Builds a valid value from the schema's example, or from its required properties' examples. */
 function createExample(api: Api, schema: Schema): unknown {
   const { example, examples, default: standard, properties, required = [], ...whole } = resolved(api, schema);
   const own = example ?? examples?.[0] ?? standard;

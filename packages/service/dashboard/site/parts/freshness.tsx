@@ -1,7 +1,7 @@
 import type { LockPageBody } from "../../../protocol/index.ts";
 import { since } from "./values.tsx";
 
-/** More recent scans don't need a notice. */
+/** The list shows no notice if the last scan is newer than this. */
 const RECENT_MS = 30_000;
 
 /** Warns if the list may be incomplete. */

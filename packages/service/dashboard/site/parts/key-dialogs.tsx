@@ -134,7 +134,6 @@ export function RevokeDialog({ session, revoked, onClose, onRevoked }: RevokePro
 }
 
 function requestFromForm(form: FormData, tenant: string) {
-  // Empty fields are not sent.
   const number = (name: string) => Number(form.get(name)) || undefined;
   const [seconds, requests, days] = [number("maxTtl"), number("requests"), number("days")];
   const prefixes = String(form.get("prefixes"))

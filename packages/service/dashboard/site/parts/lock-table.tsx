@@ -92,7 +92,7 @@ function Row({ row }: { row: LockRow }) {
   );
 }
 
-/** Counts `gone` waiters separately. */
+/** Shows the number of active waiters, followed by the number that are `gone`. */
 function Queue({ waiting, gone = 0 }: LockRow) {
   return (
     <>

@@ -75,7 +75,6 @@ const STATES: Readonly<Record<Node["state"], readonly [text: string, mark: MarkO
   refused: ["refuses", ["diamond", "warn"]],
 };
 
-/** Shows a node's name and state, using text as well as color. */
 function Common({ node, state, barredForMs }: Node) {
   const [text, mark] = STATES[state];
   return (
@@ -93,7 +92,6 @@ function Common({ node, state, barredForMs }: Node) {
   );
 }
 
-/** Shows a node's value only if the node responded successfully. */
 function Known({ of: { state }, none, children }: { of: Node; none: string; children: JSX.Element | false }) {
   if (state === "silent" || state === "refused") return <span class="muted">–</span>;
   return children || <span class="muted">{none}</span>;

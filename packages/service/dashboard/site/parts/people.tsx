@@ -100,12 +100,11 @@ function Share({ mode, weight }: { mode: string; weight: number }) {
   return <span class="kind">{mode}</span>;
 }
 
-/** String metadata is shown separately. */
+/** Omits string metadata from the name, because `Rest` displays it. */
 function named<T extends { readonly metadata?: unknown }>({ metadata, ...person }: T) {
   return { ...person, metadata: typeof metadata === "string" ? undefined : metadata };
 }
 
-/** Shows the metadata unless it contains only the name. */
 function Rest({ metadata }: { metadata?: unknown }) {
   const isNamed = typeof metadata === "object" && nameInMetadata(metadata) !== undefined;
   if (metadata === undefined || (isNamed && Object.keys(metadata ?? {}).length === 1)) return null;

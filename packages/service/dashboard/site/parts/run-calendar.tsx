@@ -93,7 +93,7 @@ function slotText({ from, runs }: Slot, unit: Unit): string {
 /** Returns the next nonempty slot in the key's direction. */
 function target(key: string, slots: readonly Slot[], { from }: Slot, unit: Unit): Slot | undefined {
   const { right, down } = STEPS[unit];
-  // A day can have 23 hours.
+  // The distance to move. It's reduced by 5% below, because a day can have 23 hours.
   const least = { ArrowRight: right, ArrowDown: down, ArrowLeft: -right, ArrowUp: -down }[key];
   if (key === "Home") return slots[0];
   if (key === "End") return slots.at(-1);

@@ -21,7 +21,10 @@ export interface Span {
 
 type Happened = Omit<LockEventBody, "id" | "name">;
 
-/** Events only cover requests through the service. The inspection adds other holders, but only current ones. */
+/**
+ * Builds spans from the events, which only cover requests through the service. The inspection adds current holders and
+ * waiters that bypassed the service.
+ */
 export function buildSpans(events: readonly LockEventBody[], inspection: InspectionBody | null): Span[] {
   const present = presentIn(inspection);
   const spans = new Map<string, Span>();

@@ -21,7 +21,7 @@ import type { Session } from "../state/session.ts";
 type Holder = InspectionBody["holders"][number];
 
 const PACE = { everyMs: 5000, gapMs: 400 };
-/** Later events arrive on the stream. */
+/** Loads the history without polling, because later events arrive on the stream. */
 const ONCE = { everyMs: Number.POSITIVE_INFINITY, gapMs: 0 };
 const EVENTS_KEPT = 500;
 
@@ -45,7 +45,7 @@ export function LockView({ session, name }: { session: Session; name: string }) 
       }),
     [],
   );
-  // History and stream overlap.
+  // An event can appear in both the history and the stream, so deduplicate by ID.
   const known = [...(history.data.value?.events ?? []), ...heard.value].map(
     (event) => [event.id, event] as const,
   );
