@@ -10,7 +10,6 @@ const look = fc.record({
   freeInMs: fc.oneof(whole, fc.constant(Number.POSITIVE_INFINITY)),
 });
 const claims = fc.integer({ min: 100, max: 60_000 });
-/** For a clock whose random source always returns the same two bytes. */
 const byte = fc.oneof(fc.constantFrom(0, 255), fc.nat({ max: 255 }));
 const clocks = fc
   .tuple(byte, byte)

@@ -10,7 +10,9 @@ import { askForVote, type Candidate, raiseFences, type Vote, type VoteResult } f
 /** A node that voted yes. */
 export type Voter = Extract<Vote, { vote: "yes" }> & { readonly node: QuorumNode };
 
-/** After a rejection, a try waits for slow nodes for at least this long, or this multiple of its elapsed time. */
+/**
+ * After a node votes no, a try waits for slow nodes for at least `SLOW_MS`, or `SLOW_FACTOR` times its elapsed time.
+ */
 const SLOW_MS = 30;
 const SLOW_FACTOR = 3;
 /** A try that can't win waits this fraction of its elapsed time for outstanding responses. */
@@ -61,7 +63,7 @@ export class Ballot {
     for (const node of nodes) this.#pending.add(this.ask(node));
     do {
       const voters = this.#countVoters();
-      // An existing lease already has fencing tokens. Wait for every response to determine them.
+      // If an earlier try won, its lease already has fencing tokens. Wait for every response to determine them.
       const isComplete = voters[0]?.owner === this.#candidate.claim.owner || this.votes.size === nodes.length;
       if (voters.length >= majority && isComplete) return voters;
     } while (await this.#waitForAnswer());
@@ -139,7 +141,8 @@ export class Ballot {
     const votes = [...this.votes.values()].map(({ vote }) => vote);
     const isRejected = votes.includes("no");
     if (!this.#canWin()) {
-      // Each missing response costs a request to withdraw the vote. Errors are reported immediately.
+      // Wait briefly after a "no" or "ended" vote, because each missing response costs a request to withdraw the vote.
+      // If there were only errors, report them immediately.
       return isRejected || votes.includes("ended") ? this.#elapsedMs() * SETTLING_SHARE : 0;
     }
     if (!isRejected || votes.length < majority) return Number.POSITIVE_INFINITY;

@@ -43,7 +43,6 @@ export function explainDefeat(quorum: Quorum, votes: ReadonlyMap<QuorumNode, Vot
   throw noMajority(quorum, errors, `${message} ${explainMissingVotes(all)}.`);
 }
 
-/** Explains why each node didn't vote and how to fix it. */
 function explainMissingVotes(all: readonly (VoteResult & { readonly node: QuorumNode })[]): string {
   const waits = all.flatMap((vote) => (vote.vote === "barred" && vote.forMs > 0 ? [vote.forMs] : []));
   const explain = (vote: VoteResult) => {

@@ -24,7 +24,6 @@ export async function extend(
   leases: readonly HeldName[],
   options: RunOptions,
 ): Promise<number[]> {
-  /** For each lease, the first node that has it. */
   const holding: QuorumNode[] = [];
   const ask = async (node: QuorumNode, nodeOptions: RunOptions) => {
     const names = leases.map(({ name }) => name);

@@ -56,7 +56,6 @@ export async function findUnreadable(
   return errors.find(isUnreadable);
 }
 
-/** Merges a lock's per-node states into the majority view. */
 function merge(client: QuorumClient, states: readonly InspectReply[]): InspectReply {
   const { majority } = client;
   const holding = findAgreeing(client, states.length, states, ({ holders }) => holders[0]?.hash);

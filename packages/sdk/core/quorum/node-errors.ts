@@ -30,8 +30,8 @@ export function checkVersions([name]: readonly string[], numbers: number[]): num
 }
 
 /**
- * Returns the error to throw when too few nodes succeeded. If rejections alone rule out a majority, returns the first
- * one. The same goes for non-Holdfast errors thrown by stores.
+ * Returns the error to throw when too few nodes succeeded, normally `unavailable`. If rejections alone rule out a
+ * majority, returns the first rejection. The same goes for non-Holdfast errors thrown by stores.
  */
 export function noMajority(
   { majority, nodes }: Quorum,

@@ -34,7 +34,7 @@ export interface Quorum extends Omit<QuorumSettings, "waitUntil"> {
   readonly waiting: Map<string, EarlierTries>;
   /** Generates the next try's 8-character name (see `vote.lua`). Nodes order tries by the last 4 characters. */
   readonly tryName: () => string;
-  /** Generates a name in case a new membership epoch starts. */
+  /** Generates a name for a node to use if it has to start a new membership epoch. */
   readonly epochName: () => string;
   readonly background: Background;
 }

@@ -6,7 +6,6 @@ import { noMajority } from "./node-errors.ts";
 import type { Quorum } from "./quorum.ts";
 import { type AskNode, createRound } from "./round.ts";
 
-/** Where a scan resumes. */
 interface Position {
   readonly index: number;
   /** Number of earlier nodes that didn't respond. */
@@ -49,7 +48,6 @@ export async function scan(
   return [isLast ? "0" : encodeCursor({ index: index + 1, silent, nodeCursor: "0" }), ...keys];
 }
 
-/** Filters out locks that exist on an earlier node. */
 async function omitListed(
   ask: AskNode,
   earlier: Quorum["nodes"],

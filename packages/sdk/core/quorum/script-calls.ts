@@ -88,7 +88,6 @@ export async function callScript(
   }
 }
 
-/** Decodes the queue entry fields that a quorum needs. See `encodeQueueEntry`. */
 function decodeEntry(entry: string): { claim: { attempt: string; owner: string }; terms: AttemptTerms } {
   const [attempt = "", owner = "", ttlMs, , , lockDelayMs, , , , , json = "-"] = entry.split(" ");
   const metadata = decodeMetadata(json) === undefined ? "" : json;

@@ -7,8 +7,8 @@ import type { Quorum, QuorumClient } from "./quorum.ts";
 import { proposeFence } from "./vote.ts";
 
 /**
- * How many tries start with the node that last rejected. After that, all nodes are asked concurrently in case that node
- * missed a release.
+ * How many tries first ask only the node that last voted no. After that, all nodes are asked concurrently in case that
+ * node missed a release.
  */
 const TRIES_WITH_FIRST = 3;
 const LONG_IN_ROUND_TRIPS = 5;

@@ -18,7 +18,6 @@ const CLIENT_ID = JSON.stringify([
 /** Upstash rejects CLIENT over REST. */
 const NO_CLIENT = { error: "ERR Command is not available: 'CLIENT'." };
 
-/** A store whose server returns these replies in order, and repeats the last one. */
 function storeOver(acks: AcksOptions, ...answers: unknown[]) {
   const sent: string[][][] = [];
   const notices: StoreNotice[] = [];

@@ -65,7 +65,7 @@ export function parseAcks(options: AcksOptions | undefined, timeoutMs: number): 
   };
 }
 
-/** With a two-connection pool, a single check would pass by luck half the time. */
+/** How many times to compare connection IDs. With a pool of two, one check would pass by luck half the time. */
 const CHECKS = 10;
 
 /**

@@ -27,7 +27,8 @@ export function isRedisClient(value: unknown): boolean {
  */
 export function wrongClient(needs: string, client: unknown): HoldfastError {
   const right = storeFor(client);
-  // Don't suggest the adapter that was just called. No store can use an outdated client or a pipeline.
+  // Don't suggest the adapter that was just called. If it rejected the value, that's an outdated client or a pipeline,
+  // which no store can use.
   const isOther = right !== undefined && !needs.startsWith(right.slice(0, right.indexOf("(")));
   if (isOther) return invalid(`${needs}. For this client, use ${right}.`);
   if (hasFunction(client, "idFromName"))
@@ -36,7 +37,6 @@ export function wrongClient(needs: string, client: unknown): HoldfastError {
   return invalid(hasCommands ? `${needs}. ${INSTEAD_OF_A_FAKE}` : `${needs}.`);
 }
 
-/** Mock clients can't run the lock scripts. */
 const INSTEAD_OF_A_FAKE = "In a test, replace a fake client with the store memoryStore() of holdfast/memory.";
 
 /**

@@ -77,7 +77,7 @@ export function createStore(transport: Transport, options: StoreTiming = {}): St
 export function storeOver(transport: Transport, { clock, retry, timeoutMs, acks }: ParsedTiming): Store {
   const { listen, traits = {} } = transport;
   const subscribe = listen && subscribeBy(clock, timeoutMs, listen);
-  /** In a Worker, one request isn't allowed to await another's responses. */
+  /** Kept per incoming request, because a Worker doesn't let one request await another request's I/O. */
   const scope = perRequest(() => ({
     send: transport.opensConnections ? shareRequests(clock, transport.send) : transport.send,
     loaders: new Map(),
@@ -132,7 +132,7 @@ function withHost<T>(outcome: TryOutcome<T>, host: string | undefined): TryOutco
   return { ...outcome, text: `${outcome.text ?? outcome.retry}. Its host is ${host}` };
 }
 
-/** Waiting for replicas is part of the attempt, so even an urgent attempt gets its usual share of the budget. */
+/** Raises a short attempt timeout to the usual share of the budget, because the attempt also waits for replicas. */
 function withTimeForReplicas(options: RunOptions): RunOptions {
   const { budgetMs = 0, attemptMs: givenMs = Number.POSITIVE_INFINITY } = options;
   return { ...options, attemptMs: Math.max(givenMs, attemptMs(budgetMs)) };

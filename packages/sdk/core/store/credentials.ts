@@ -11,7 +11,7 @@ function notAlone(name: "url" | "token", variable: string): HoldfastError {
   );
 }
 
-/** Upstash always supports TLS, and its endpoint URLs never have a path. */
+/** Matches Upstash URLs. Upstash always supports TLS, and its endpoint URLs never have a path. */
 export const UPSTASH: RegExp =
   /^https?:\/\/([^/]+\.)?(upstash\.(com|io)|kv\.vercel-storage\.com)\.?(:\d+)?\//i;
 

@@ -9,7 +9,6 @@ const BUG =
 /** Messages of network failures, for platforms and polyfills that do not use `TypeError`. */
 const NETWORK = /network|connection|socket|time.?out|abort|fetch failed|unable to connect|internal error/i;
 
-/** An OS or Node `fetch` error code, such as ECONNRESET. */
 const SYSTEM_CODE = /^(E[A-Z_]+|UND_ERR_\w+)$/;
 
 /** The parts of a request that must never appear in errors. */
@@ -96,10 +95,9 @@ function isSecret(word: string): boolean {
   return word.length === 40 || (word.length === 22 && word !== word.toLowerCase());
 }
 
-/** Larger errors, such as those that reference a socket, aren't shown. */
+/** An error with more parts than this, such as one that references a socket, is assumed to contain a secret. */
 const MAX_PARTS = 500;
 
-/** Recursively searches the value for secrets. Also returns true if it exceeds `MAX_PARTS`. */
 function contains(value: unknown, secrets: readonly string[], seen = new Set<unknown>()): boolean {
   if (typeof value === "string") return secrets.some((secret) => value.includes(secret));
   if (typeof value !== "object" || value === null || seen.has(value)) return false;

@@ -53,7 +53,7 @@ function following(current: () => string): Namespace {
   };
 }
 
-/** The CLI honors the environment variable, so it wouldn't see this client's locks. */
+/** Warns if this client ignores `HOLDFAST_NAMESPACE`. The CLI honors it, so it wouldn't see this client's locks. */
 function warnOfUnusedVariable(maker: string): void {
   // workerd loads `process` on first use, which consumes most of the free plan's per-request CPU limit.
   if (isWorkerd()) return;

@@ -61,7 +61,7 @@ function decodeRow(row: unknown): CommandReply | undefined {
   return result === undefined ? undefined : { result };
 }
 
-/** Notifications are far shorter than this. */
+/** Maximum length of an event stream line. Notifications are far shorter. */
 const MAX_LINE = 1_048_576;
 
 /**

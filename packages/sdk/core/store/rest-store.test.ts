@@ -17,7 +17,6 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** Creates a store whose `fetch` records requests and returns these responses in order, repeating the last. */
 function storeOver(answers: (() => Response | Promise<Response>)[], options: Partial<RestStoreOptions> = {}) {
   const sent: { init: RequestInit; headers: Record<string, string>; command: string[] }[] = [];
   const retries: RetryInfo[] = [];

@@ -3,8 +3,6 @@ import { attemptMs, MAX_TIMER_MS } from "../clock.ts";
 import { LAST_TRY_MS, type Schedule } from "./schedule.ts";
 import type { RunOptions } from "./store.ts";
 
-// Converts public store and run options into a request's retry schedule.
-
 /** Minimum total time for a request's attempts. Even a call that doesn't wait needs time to get a response. */
 const ANSWER_MS = 5000;
 

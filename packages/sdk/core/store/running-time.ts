@@ -4,7 +4,7 @@ import { isWorkerd } from "../request-scope.ts";
 // Time when the process couldn't run isn't the database's fault, so it doesn't count against deadlines. Leases still
 // expire in real time.
 
-/** Timers are never exact, but a longer delay indicates a blocked thread or frozen process. */
+/** A timer that fires more than this late indicates a blocked thread or frozen process. */
 const LATE_MS = 100;
 
 /** Excluded time, keyed by call start because a call's requests share one deadline. */

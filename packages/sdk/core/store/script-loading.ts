@@ -37,7 +37,7 @@ export class ScriptLoading {
    * overdue, one call replaces it and the rest wait for the new loader.
    */
   async mustSendSource(): Promise<boolean> {
-    // In a cluster, the other call may have sent it to another node.
+    // This is the second miss, so send the source. In a cluster, the loader may have sent it to a different node.
     if (this.#hasMetMissingScript) return true;
     this.#hasMetMissingScript = true;
     for (let loader = this.#otherLoader(); loader; loader = this.#otherLoader())

@@ -5,7 +5,6 @@ import { traitsOf } from "./traits.ts";
 
 const script: Script = { name: "test", source: "return 1", digest: "plain", keyLockingDigest: "flagged" };
 
-/** A mock server that caches scripts, records commands, and optionally supports the key-locking flag. */
 function server({
   knowsFlag = false,
   refusal = "ERR Unexpected flag in script shebang: allow-key-locking",

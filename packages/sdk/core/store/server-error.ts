@@ -10,7 +10,6 @@ import { redact } from "./redact.ts";
 import type { Replies, SendOutcome } from "./replies.ts";
 import type { TryOutcome } from "./retry.ts";
 
-/** Classifies a server error. */
 interface Rule {
   /** The matched prefix appears in errors, so it must not include anything the caller sent. */
   readonly beginning: RegExp;
@@ -146,7 +145,7 @@ export function isQuotaError(line: string): boolean {
   return findRefusalReason(line) === "quota";
 }
 
-/** Whether any other command would get the same error. */
+/** Whether the server would return this error for every command. */
 export function refusesAllCommands(line: string): boolean {
   const rule = classify(line);
   return rule?.reason === "quota" || rule?.retry === "busy" || rule?.code === "unauthorized";
@@ -163,7 +162,7 @@ export function combineOutcomes([first, next]: readonly SendOutcome[]): TryOutco
   if (retry) return { retry, otherwise: [first] };
   if ("error" in first || !next) return { answer: [first] };
   if ("retry" in next) return next;
-  // The code that sent the second command handles its other errors.
+  // Retry only if the server is busy. The code that sent the follow-up command handles any other error from it.
   const isBusy = "error" in next && findRetryReason(next.error) === "busy";
   return isBusy ? { retry: "busy", otherwise: [next] } : { answer: [first, next] };
 }

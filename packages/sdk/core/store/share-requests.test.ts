@@ -14,7 +14,6 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** A mock server that responds on demand. */
 function server() {
   const requests: { commands: string[]; signal: AbortSignal; answer(outcomes?: SendOutcome[]): void }[] = [];
   const send = shareRequests(

@@ -17,7 +17,6 @@ const MAX_SHARED_BYTES = 1_000_000;
 /** Maximum time a command stays queued, since the server may never respond to earlier requests. */
 const MAX_WAIT_MS = 100;
 
-/** A queued call. */
 interface Call {
   readonly commands: readonly (readonly string[])[];
   readonly bytes: number;
@@ -76,7 +75,6 @@ function isAwaited({ signal }: Call): boolean {
   return !signal().aborted;
 }
 
-/** How many calls from the front of the queue fit in one request (at least one). */
 function countSharing(calls: readonly Call[]): number {
   let bytes = 0;
   for (const [i, call] of calls.entries()) {
@@ -124,12 +122,11 @@ function mayConcernOne([only, another]: readonly SendOutcome[]): boolean {
   return only !== undefined && another === undefined && "error" in only && !refusesAllCommands(only.error);
 }
 
-/** Each call needs a separate error because it adds its own lock and stack. */
+/** Copies an error for one call in a batch, because each call adds its own lock name and stack trace. */
 function copyError(error: unknown): unknown {
   return error instanceof HoldfastError ? new HoldfastError(error.code, error.message) : error;
 }
 
-/** Aborts once every call in the batch has aborted. */
 function sharedSignal(calls: readonly Call[]): () => AbortSignal {
   const controller = new AbortController();
   let left = calls.length;

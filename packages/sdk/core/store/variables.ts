@@ -33,7 +33,8 @@ export function findDatabase(variables: object): FoundCredentials | undefined {
   const upstash = readPair(variables, UPSTASH_VARIABLES);
   if (upstash) return upstash;
   const other = readPair(variables, VERCEL_VARIABLES) ?? findPrefixed(variables) ?? findShort(variables);
-  // The CLI prefers this variable over the fallbacks. Upstash serves TCP and REST from the same host.
+  // The CLI prefers `HOLDFAST_REDIS_URL` over these fallbacks, so both must point to the same database. Comparing hosts
+  // works because Upstash serves TCP and REST from the same host.
   const tcp = readVariable(variables, "HOLDFAST_REDIS_URL");
   if (other && tcp && hostOf(tcp) !== hostOf(other.url))
     throw invalid(
@@ -51,7 +52,7 @@ function hostOf(url: string): string | undefined {
   }
 }
 
-/** Vercel asks for a prefix when a database is connected to a project. */
+/** Finds Vercel's variables under a prefix, which Vercel asks for when a database is connected to a project. */
 function findPrefixed(variables: object): FoundCredentials | undefined {
   const names = variableNames(variables).filter((name) => name.endsWith(`_${VERCEL_VARIABLES.url}`));
   const [url, ...others] = names;
@@ -64,7 +65,7 @@ function findPrefixed(variables: object): FoundCredentials | undefined {
   return readPair(variables, { url, token: url.replace(/URL$/, "TOKEN") });
 }
 
-/** Many apps store a TCP URL here with no token, so only accept an HTTP URL with a token. */
+/** Reads `UPSTASH_REDIS_URL` only if it's an HTTP URL with a token, because many apps store a TCP URL there. */
 export function findShort(variables: object): FoundCredentials | undefined {
   const url = readVariable(variables, SHORT_VARIABLES.url);
   const token = readVariable(variables, SHORT_VARIABLES.token);

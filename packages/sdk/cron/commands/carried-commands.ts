@@ -17,7 +17,10 @@ import {
   withdrawJobStartScript,
 } from "./scripts.generated.ts";
 
-/** False for stores that support neither scripts nor these commands, such as one from an older copy of this package. */
+/**
+ * Whether the store can combine job commands with lock requests, through scripts or its own `carriedJobCommands`. A
+ * store from an older copy of this package may support neither.
+ */
 export function carriesJobs(store: Store): boolean {
   return "carriedJobCommands" in store || !(isCronStore(store) || isCommandStore(store));
 }

@@ -12,7 +12,7 @@ import { scanLegacyJobs } from "./legacy.ts";
 import { noteFailureScript, readListScript, updateListScript } from "./scripts.generated.ts";
 
 const NAMES_PER_PAGE = 100;
-/** The first run after this interval adds the job again. See lib/start.lua. */
+/** The first run after this interval adds its job to the job list again. See lib/start.lua. */
 const LISTED_FOR_MS = 1_800_000;
 /** Maximum time a run waits for its job to be listed. */
 const ADD_MS = 2000;

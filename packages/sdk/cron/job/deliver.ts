@@ -83,7 +83,7 @@ function warnOfGuess({ task }: ParsedRun): void {
   );
 }
 
-/** A run in progress isn't reopened, so the subsequent start finds it running. */
+/** Reopens the occurrence for `force`. A run in progress isn't reopened, so this delivery then finds it running. */
 async function reopen(context: Context, { task, plan, fingerprint }: ParsedRun): Promise<void> {
   const { commands } = context;
   if (!commands.reopen)
@@ -94,7 +94,6 @@ async function reopen(context: Context, { task, plan, fingerprint }: ParsedRun):
   await commands.reopen({ ...task, force: true }, startOptions(context, plan));
 }
 
-/** Options for requests sent before a run starts. */
 function startOptions({ clock }: Context, plan: Plan): RunOptions {
   const whileWaiting = beginWait(clock, plan);
   return { ...whileWaiting(), signal: plan.signal };

@@ -99,7 +99,7 @@ export function toOutcome<T>(ending: Ending<T>, run: ParsedRun, wallMs: number):
       const { remembered, attempt, endedAt, waited } = ending;
       const result = decodeResult(ending.result, ending.resultTypes) as T | undefined;
       if (waited) return { outcome: "waited", result, remembered, attempt };
-      // An off-schedule call with its own occurrence can only have found its own success.
+      // An off-schedule call with its own occurrence (no `scheduledAt`) can only have found a duplicate of itself.
       const isRepetition =
         run.occurrence.scheduledAt === undefined || Math.abs(wallMs - endedAt) < REPETITION_MS;
       return {

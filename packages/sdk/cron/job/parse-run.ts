@@ -110,14 +110,17 @@ function createPlan(given: CronRunOptions, task: JobTask, firing: Firing, wallMs
   };
 }
 
-/** `lockAtLeastForMs` can't exceed `lockAtMostForMs`, whose default is too short for multi-hour intervals. */
+/** Raises an interval job's default `lockAtMostForMs` to `lockAtLeastForMs`, which isn't allowed to exceed it. */
 function fitInterval({ lockAtLeastForMs = 0, lockAtMostForMs }: CronRunOptions, { isTick }: Firing) {
   if (!isTick || lockAtMostForMs !== undefined) return {};
   checkMs("lockAtLeastForMs", lockAtLeastForMs, 0, DAY_MS);
   return { lockAtMostForMs: Math.max(lockAtLeastForMs, HOUR_MS) };
 }
 
-/** The next scheduled delivery replaces this one. If both waited, a slow job would build a backlog. */
+/**
+ * With `waitsUntilNextTime`, limits the wait to the next scheduled time. If this delivery and the next both waited, a
+ * slow job would build a backlog.
+ */
 function longestWaitMs({ occurrence: { scheduledAt }, schedule, origin }: Firing, wallMs: number): number {
   if (!origin.waitsUntilNextTime || scheduledAt === undefined) return Number.POSITIVE_INFINITY;
   // A delivery can arrive early, or after later scheduled times have passed.

@@ -24,16 +24,13 @@ const CHECK_MS = 1000;
 /** Acquire, begin, release. */
 const REQUESTS_PER_CHECK = 3;
 
-/** One delivery of an occurrence. */
 interface Delivery<T> {
   readonly context: JobContext;
   readonly plan: Plan;
   readonly requests: JobRequests;
   readonly fn: (run: Attempt) => T | Promise<T>;
   remainingWaitMs(): number;
-  /** Remaining request budget for waiting. */
   waitRequests: number;
-  /** Whether the occurrence was found running elsewhere. */
   sawItRunning: boolean;
 }
 
@@ -76,7 +73,6 @@ export async function perform<T>(
   }
 }
 
-/** Checks why the lock is held and waits for it if that could help. */
 async function waitForLock<T>(delivery: Delivery<T>): Promise<Ending<T> | Lease> {
   const { context, plan, requests, remainingWaitMs } = delivery;
   const askWhy = async (isFinal: boolean) => requests.askWhyBusy(await isHeldForTask(delivery), isFinal);
@@ -89,8 +85,8 @@ async function waitForLock<T>(delivery: Delivery<T>): Promise<Ending<T> | Lease>
   const isLimited = Number.isFinite(maxRequests);
   if (isLimited) delivery.waitRequests = 0;
   try {
-    // A request with a very short wait could fail as `unavailable` before the response arrives. Sleep first instead,
-    // then acquire with `waitMs: 0`, which uses the normal timeout.
+    // A request with a very short wait could fail as `unavailable` before the response arrives. To avoid that, sleep
+    // through the wait, then acquire with `waitMs: 0`, which uses the normal timeout.
     const isShort = remainingWaitMs() < MIN_WAIT_MS;
     if (isShort) await sleep(context.clock, remainingWaitMs(), plan.signal);
     // A timer can fire early, so the remaining time may still be above 0.
@@ -119,13 +115,12 @@ async function isHeldForTask<T>({ context, plan, requests }: Delivery<T>): Promi
 function pauseBeforeCheck<T>(delivery: Delivery<T>, refusal: Refusal): number | undefined {
   const { waits } = delivery.plan;
   if (refusal.state === "too-soon" && waits.busy) return refusal.retryAfterMs;
-  // The other run holds a different lock, because only some of this job's callers allow overlap.
+  // The occurrence can be running under a different lock if only some of this job's callers allow overlap.
   if (refusal.state !== "running" || !waits.running) return undefined;
   const checksLeft = Math.floor(delivery.waitRequests / REQUESTS_PER_CHECK);
   return Math.max(CHECK_MS, delivery.remainingWaitMs() / checksLeft);
 }
 
-/** Runs an attempt, retrying failures if the plan has a backoff. */
 async function runUnder<T>(
   delivery: Delivery<T>,
   lease: Lease,
@@ -141,7 +136,7 @@ async function runUnder<T>(
   for (let round = 2; round <= Math.min(plan.rounds, plan.budget.rounds); round++) {
     if (ending.state !== "failed" || ending.attemptsLeft === 0) break;
     if (!(await pauseBeforeRetry(delivery, lease, round, leaseEndsAt))) break;
-    // A store error would imply that the function never ran, so report the function's error instead.
+    // If `begin` fails, report the function's last error. A store error would imply that the function never ran.
     const next = await requests.begin(lease, round, isFinal).catch(() => undefined);
     if (next === undefined) break;
     if (next.state !== "began") return next;

@@ -1,15 +1,16 @@
 -- A delivery's first request. If there's work to do, tries to acquire the lock and start an attempt. It
--- checks first because a duplicate holding the lock would block another occurrence.
+-- checks for work first because a duplicate holding the lock would block another occurrence.
 --
 -- KEYS  the lock's five keys, then begin.lua's four, then the attempt's cancellation key
--- ARGV  1 to 5 as in the locks' acquire.lua  6 to 24 as in begin.lua, without a lease
---       25 "1" if the call would queue for the lock
+-- ARGV  1 to 5   as in the locks' acquire.lua
+--       6 to 24  as in begin.lua, without a lease
+--       25       "1" if the call would queue for the lock
 -- reply {{"skipped"}, begin.lua's reply}: the lock wasn't needed
 --       | {acquire.lua's reply, begin.lua's reply (under the lease, if granted)}
 --       | a rejection of the lock name, as in acquire.lua
 --
--- Combined to save round trips and read the records only once. If interrupted after the grant, a retry gets
--- the same lease.
+-- Acquire and begin share a script to save round trips and read the records only once. If it's interrupted
+-- after the grant, a retry gets the same lease.
 --@acknowledged beganWithLock
 local AcquireWith = require('locks.acquire-with')
 local Begin = require('jobs.begin')
@@ -25,9 +26,10 @@ if Calls.is_over(call.task, args.call_id) then return { { 'skipped' }, { 'stale'
 
 local function ask_on_arrival()
   local arrival = Begin.decode_args(unpack(ARGV, 6))
-  -- Neither reply is final yet, because only the lock reveals whether another run is alive.
+  -- "running" and "busy" aren't final yet, because only the lock reveals whether another run is alive.
   arrival.final_if_running, arrival.final_if_busy = false, false
-  -- A queued call would simply wait out the minimum time between starts, so enforce it between arrivals too.
+  -- Enforce the minimum time between starts on arrival only if the call would queue. Such a call could
+  -- otherwise just wait out that time.
   if not would_queue then arrival.lock_at_least_ms = 0 end
   return Begin.answer({ args = arrival, task = call.task, job = call.job })
 end

@@ -1,7 +1,8 @@
 -- Records a job attempt's outcome and releases its lease.
 --
 -- KEYS  the lock's five keys, then finish.lua's four
--- ARGV  1 to 3 see `lease`  4 to 13 as in finish.lua
+-- ARGV  1 to 3   the lease's attempt ID, owner, and fencing token
+--       4 to 13  as in finish.lua
 -- reply {1 if the lease was released, now or by an earlier execution, else 0;
 --       "recorded" | "stale" | "newer", as in finish.lua}
 --

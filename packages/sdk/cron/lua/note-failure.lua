@@ -2,7 +2,9 @@
 --
 -- KEYS  1 recent failures, one per line, newest first. Stored as a string so one MGET can read
 --       many namespaces.
--- ARGV  1 the line identifying the run  2 TTL in ms  3 bytes to keep
+-- ARGV  1 the line identifying the run
+--       2 TTL in ms
+--       3 bytes to keep
 -- reply 1
 --
 -- Atomic so that concurrent failures don't overwrite each other.
@@ -13,7 +15,6 @@ local earlier = redis.call('GET', failures_key) or ''
 if string.find(earlier, line, 1, true) then return 1 end
 
 local newest_bytes = string.sub(earlier, 1, max_bytes)
--- Truncation may have split a line, so keep only complete lines.
 local whole_lines = string.match(newest_bytes, '^.*\n') or ''
 redis.call('SET', failures_key, line .. whole_lines, 'PX', ttl_ms)
 return 1

@@ -1,7 +1,9 @@
 -- Returns names from the job list, in order.
 --
 -- KEYS  see update-list.lua
--- ARGV  1 name prefix  2 offset  3 count, -1 for all
+-- ARGV  1 name prefix
+--       2 offset
+--       3 count, or -1 for all
 -- reply {scan cursor for unlisted jobs ("0": complete, "": not started), name, ...}
 local Listing = require('jobs.listing')
 

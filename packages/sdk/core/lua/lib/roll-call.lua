@@ -16,10 +16,11 @@ local RollCall = {}
 -- but it polls at least every 5/8 of its claim window (pace.ts).
 local ANSWER_SHARE = 3 / 4
 
--- Whether the lease lasted at most one claim window. The fencing token doubles as its start time.
+-- Whether the lease looks like an unconfirmed reservation, meaning it lasted at most one claim window. The
+-- fencing token doubles as the lease's start time.
 --
--- This is a guess: holders don't store their claim window, so `claim_ms` comes from the first waiter. A wrong
--- guess only starts an unnecessary roll call or delays one.
+-- This is a guess: holders don't store their claim window, so `claim_ms` comes from the first waiter. A
+-- wrong guess only starts an unnecessary roll call or delays one.
 local function was_unconfirmed(holder, claim_ms)
   return holder.expires_at - Clock.to_ms(holder.fence) <= claim_ms
 end
@@ -51,8 +52,8 @@ function RollCall.is_present(lock, waiter)
   return lock.caller ~= nil and Waiter.is_same_client(lock.caller, waiter)
 end
 
--- Tells the waiter to poll, which reveals whether its channel has a subscriber. When in doubt, assumes it
--- does. `search` holds the state of the current find_absent call.
+-- Whether the waiter's channel is known to have no subscriber. Finds out by telling the waiter to poll, and
+-- returns false when in doubt. `search` holds the state of the current find_absent call.
 local function has_no_subscriber(lock, search, waiter)
   if not Notifications.expects_subscriber(waiter) then return false end
   if search.silent_channels[waiter.channel] then return true end
@@ -67,8 +68,8 @@ local function has_no_subscriber(lock, search, waiter)
   return true
 end
 
--- find_absent checks waiters from the front and stops at the first one present, so waiters behind a queued
--- caller are never examined.
+-- Whether the roll call should skip this waiter. find_absent checks from the front and stops at the first
+-- waiter present, so waiters behind a queued caller are never examined.
 local function is_absent(lock, search, waiter)
   if RollCall.is_present(lock, waiter) then return false end
   if search.is_overdue then
@@ -82,20 +83,17 @@ local function is_absent(lock, search, waiter)
   return has_no_subscriber(lock, search, waiter)
 end
 
--- Returns the consecutive absent waiters at the front of the queue.
 local function find_absent(lock)
   local record = lock.record
   local search = {
-    -- Whether the first waiter's response window has closed.
     is_overdue = RollCall.remaining_ms(record) == 0,
-    -- Whether the caller is queued behind the first waiter. Set below.
     is_caller_queued = false,
     -- Channels without a subscriber, and the number of messages sent to find them.
     silent_channels = {},
     probes = 0,
   }
   if not is_absent(lock, search, record.first) then return {} end
-  -- This costs a command, and only matters once the first waiter is absent.
+  -- Looking up the caller's position costs a command, so it's done only once the first waiter is absent.
   if search.is_overdue and lock.caller then
     search.is_caller_queued = Queue.is_behind_first(record, Queue.score(lock, lock.caller))
   end

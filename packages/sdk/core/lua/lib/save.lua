@@ -6,7 +6,6 @@ local Record = require('locks.record')
 
 local Save = {}
 
--- `...`: options for SET.
 local function set_record(lock, ...)
   local text = Record.encode(lock.record)
   if text ~= lock.saved_text then redis.call('SET', lock.keys.record, text, ...) end

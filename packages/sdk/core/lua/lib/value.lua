@@ -1,10 +1,9 @@
--- The string that `update` modifies. The client receives a digest with the value and sends the digest back
--- with its write, because it's short.
+-- Reads the string that `update` modifies. The client receives the value and its digest. With its write, it
+-- sends back only the digest, which is short.
 local Text = require('locks.text')
 
 local Value = {}
 
--- An empty digest means the key is missing.
 function Value.digest(value)
   if value then return redis.sha1hex(value) end
   return ''

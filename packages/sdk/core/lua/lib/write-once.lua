@@ -2,7 +2,7 @@
 --
 -- The result is stored in a receipt, a per-attempt key passed last in KEYS. The receipt outlives the released
 -- lease, no matter who acquires the lock next. A script can be interrupted after any command, so it follows
--- four ordered steps. With multiple locks, the first has the marker and the receipt.
+-- four ordered steps. With multiple locks, only the first gets the "writing" marker and the receipt.
 --
 --   step                               what a retry does if the script was interrupted after this step
 --   1. mark the holder as writing      calls `write` with `was_stopped`, which must not apply anything twice
@@ -53,8 +53,8 @@ local function store_receipt(status, expires_at)
   redis.call('SET', KEYS[#KEYS], status, 'PX', Form.digits(expires_at + SPARE_MS - Clock.now()))
 end
 
--- Returns the holder of a valid lease, or nil. A different fencing token doesn't match: it means the lock's
--- data was lost and the lock was then granted to a delayed request.
+-- Returns the lease's holder if the lease is still valid, or nil. The fencing token must match too, because
+-- a different token means the lock's data was lost and the lock was then granted to a delayed request.
 local function find_holder(lock, lease)
   local holder = lock and Holders.find_own(lock, lease.attempt, lease.owner)
   if holder and holder.fence == lease.fence and holder.expires_at > Clock.now() then return holder end
