@@ -12,7 +12,7 @@ import { reportTrouble, SEND_REQUESTS, sendChanges } from "./send.ts";
 
 /** Minimum interval between an instance's checks. Just under a minute, which is how often monitors call. */
 const EVERY_MS = 55_000;
-/** If an HTTP request has fewer database requests left than this, it leaves the check to the next one. */
+/** An HTTP request skips the check if fewer database requests than this remain in its budget. */
 const MIN_REQUESTS = 34;
 
 const lastCheck = /* @__PURE__ */ perService((): { at: number } => ({ at: 0 }));
@@ -49,7 +49,7 @@ async function checkDueTenants(
 ): Promise<void> {
   const signals = await readSignals(own);
   const known = new Map(signals.plans.map((plan) => [plan.tenant, plan]));
-  // Any tenant's activity triggers a check of the operator's locks, so only the operator's plan is tested for activity.
+  // `signals.activeAt` covers all tenants, so comparing it with the operator's plan detects any activity.
   const mayBeDue = (plan: Plan) =>
     isDue(own, plan, plan.tenant === undefined ? signals.activeAt : 0, signals);
   if (!everything && known.size > 0 && !signals.plans.some(mayBeDue)) return;

@@ -2,5 +2,5 @@
 
 import type { Alert } from "./alert.ts";
 
-/** Those builds didn't store per-problem start times, so use the alert's. */
+/** Earlier builds didn't store per-problem start times, so use the alert's. */
 export const legacySince = (alert: Alert): Alert["since"] => alert.since;

@@ -94,7 +94,7 @@ async function sendTo(
           (error: Error) =>
             `did not answer (${error.name}): ${describeFetchError(error, webhook.url, webhook.secret)}`,
         );
-  // Webhook URLs are secret, so report the index.
+  // Webhook URLs are secret, so identify the webhook by number.
   if (failure !== undefined)
     reportTrouble(own, `Webhook ${alerts.webhooks.indexOf(webhook) + 1} ${failure}.`);
   const sent = failure === undefined ? claimed : [];

@@ -41,7 +41,7 @@ export function lockService<E extends Env = Env>(
       c.error = undefined;
       return clientGone();
     }
-    // If `onEvent` is set, the event reports the reason instead.
+    // If `onEvent` is set, it receives the error in a `trouble` event, so don't log it here.
     if (problem.code === "internal" && !c.get("options")?.onEvent)
       console.error(`${new Date().toISOString()} ${unexpected(error)}`);
     return problem.toResponse();

@@ -81,7 +81,8 @@ function mount(app: ServiceApp, route: Route, handler: Handler<never>): void {
 }
 
 /**
- * Proxies may rewrite paths but not queries, so the name can go in the query, with `-` as a placeholder in the path.
+ * Returns the path parameters and URL. If the name in the path is `-`, moves the real name out of the query. Clients
+ * use that form because proxies may rewrite paths but not queries.
  */
 function givenNames(url: string, inPath: Params): { readonly given: Params; readonly url: string } {
   const [parameter] = Object.keys(inPath);

@@ -14,7 +14,7 @@ const MAX_NAME_LENGTH = 512;
 export const observed: MiddlewareHandler<ServiceEnv> = async (c, next) => {
   await next();
   if (c.get("service") !== undefined) auditRefusal(c);
-  // Shutdown waits for background work, so leave new work to other instances.
+  // Don't start background work during shutdown, which would have to wait for it.
   const isStopping = c.get("options")?.stopping?.aborted === true;
   const { alerts } = c.get("options") ?? {};
   if (c.get("service") !== undefined && alerts && !isStopping) checkSometimes(tenantContext(c), alerts);

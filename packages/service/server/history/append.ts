@@ -5,9 +5,9 @@ import { announcement } from "./announcements.ts";
 import { increments } from "./counters.ts";
 import { EVENT_FIELD } from "./entries.ts";
 
-// Setting TTLs on every write would cost two extra commands. Instead, each instance refreshes them periodically and
-// detects missing keys (after a database flush, for example) from the replies. A pipeline is billed one less command
-// than a script.
+// Setting TTLs on every write would cost two extra commands, so each instance only refreshes them periodically. It
+// detects missing keys (after a flush, for example) from Redis's replies. Writes use a pipeline because a script would
+// be billed one more command.
 
 type Event = Omit<LockEventBody, "id">;
 type Pipeline = ReturnType<TenantContext["db"]["redis"]["pipeline"]>;

@@ -9,7 +9,10 @@ import type { NewEvent } from "./writing.ts";
 
 /** Maximum number of locks checked for expired leases per step. */
 export const MAX_DUE = 50;
-/** A last-moment release is recorded after its response is sent, and even later if the database is slow. */
+/**
+ * How long to wait before treating a lease as expired. A last-moment release is only recorded after its response is
+ * sent, and even later if the database is slow.
+ */
 export const GRACE_MS = 3000;
 
 /**

@@ -7,7 +7,7 @@ const BATCH = 500;
 const MAX_COUNT = 2000;
 /** Subscriber heartbeat interval. */
 const BEAT_MS = 1000;
-/** A subscriber is presumed dead after this long without a heartbeat. Reads have the same limit. */
+/** A subscriber is presumed dead after this long without a heartbeat, and so is a read that takes this long. */
 const GONE_MS = 5000;
 
 /**
@@ -114,8 +114,8 @@ export class Feed {
       const older = this.#entries.findLastIndex((entry) => !isAfter(entry.id, id));
       return { entries: this.#entries.slice(older + 1), last: this.#hasAfter(id) ? reached : id };
     }
-    // The feed no longer has these events. A partial page means the follower has caught up with the feed's earlier
-    // position.
+    // The feed no longer has these events, so read the database. If the page isn't full, the follower has caught up to
+    // at least `reached`.
     const { events, last, full } = await eventsAfter(this.#service, this.#key, id, BATCH);
     return { entries: events.map(toEntry), last: full || isAfter(last, reached) ? last : reached };
   }

@@ -69,7 +69,9 @@ export function heldAfter(
   return held;
 }
 
-/** The end must match this grant, because the same attempt can acquire another lease later. */
+/**
+ * Whether `end` belongs to this grant or a later one. The same attempt can acquire another lease after its first ends.
+ */
 function hasEnded({ at, fence }: LockEventBody, end: Ended | undefined): boolean {
   if (end === undefined) return false;
   return fence !== undefined && end.fence !== undefined ? fence <= end.fence : at <= end.at;

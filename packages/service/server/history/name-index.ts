@@ -14,7 +14,7 @@ const MIN_EVENTS = 1000;
 /** The highest code point. Names with a given prefix sort between `prefix` and `prefix + LAST`. */
 const LAST = "\u{10ffff}";
 
-/** @param read - The number of events read before these. */
+/** @param read - How many history events were processed before `events`. */
 export function indexCommands(
   { keys }: TenantContext,
   events: readonly LockEventBody[],

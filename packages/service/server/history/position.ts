@@ -7,9 +7,11 @@ import type { Ended } from "./holds.ts";
 /** One script atomically stores a step's results and the new history position, so each event is counted once. */
 
 /**
- * KEYS 1 the position, 2.. the commands' keys
- * ARGV 1 the position at the start of the step 2 the commands, as JSON
- * reply 1: stored | 0: another instance got there first
+ * KEYS  1    the position
+ *       2..  the commands' keys
+ * ARGV  1    the position at the start of the step
+ *       2    the commands, as JSON
+ * reply 1 if stored, or 0 if another instance got there first
  */
 const STORE = `
 if (redis.call('HGET', KEYS[1], 'at') or '0-0') ~= ARGV[1] then return 0 end

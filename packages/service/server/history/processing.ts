@@ -99,7 +99,7 @@ async function processStep(context: TenantContext): Promise<Step> {
   const after = [...before].map(
     ([name, holds]) => [name, heldAfter(holds, byName.get(name) ?? [], ended)] as const,
   );
-  // A lease's end may be among the unread events.
+  // If the page was full, expire nothing, because a lease's end may be among the unread events.
   const endings = await findExpired(context, new Map(after), full ? 0 : expiredBefore);
   const to = {
     at: last,

@@ -16,7 +16,10 @@ export interface Reading {
   readonly nextDueAt: number;
 }
 
-/** Other instances process their own events. If an instance is gone, its events wait this long. */
+/**
+ * How long a reading is trusted. Each instance processes its own events, so only a dead instance's events wait this
+ * long.
+ */
 const TRUSTED_MS = 300_000;
 /** How stale a stored expiration can be. Rewriting it also refreshes its keys' TTL. */
 const MAX_BEHIND_MS = 1_800_000;

@@ -15,7 +15,7 @@ const CLOCKS_AGREE_MS = 1000;
 /** A longer hold means the caller sent a made-up fencing token. */
 const MAX_HOLD_MS = 30 * 86_400_000;
 
-/** Never throws or delays the response. Skips retried acquires, which return their original lease. */
+/** Records events in the background and never throws. Skips retried acquires, which return their original lease. */
 export function record(c: ServiceContext, recorded: Recorded | readonly Recorded[]): void {
   const { options, service } = c.var;
   if (options.onEvent === undefined && !service.options.hasHistory) return;
@@ -50,7 +50,7 @@ async function complete(
   const { type, fence, expiresAt, holder } = event;
   return {
     ...event,
-    // A grant delivered by wake-up is recorded late.
+    // Use the fencing token's time, because a grant delivered by wake-up is recorded late.
     at: type === "acquired" && fence !== undefined ? Math.min(now, grantedAt(fence)) : now,
     ...actor,
     holder: attempt === undefined ? holder : await attemptHash(attempt),

@@ -40,7 +40,9 @@ async function write(context: TenantContext, events: readonly NewEvent[]): Promi
   }
 }
 
-/** An expiration can be reported twice: by history processing, and by a holder that was only paused. */
+/**
+ * Drops losses that are already recorded. Both history processing and a paused holder can report the same expiration.
+ */
 async function withoutKnownLosses(
   context: TenantContext,
   events: readonly NewEvent[],

@@ -6,7 +6,7 @@ import { type CommandReply, RedisClient } from "./client.ts";
 import { type Command, DatabaseUnavailable } from "./database.ts";
 import type { Service } from "./service.ts";
 
-/** Free-plan Workers can send 50 requests. The rest are reserved for authentication and the lock itself. */
+/** A batch's share of a free-plan Worker's 50 subrequests. Authentication and the lock itself need the rest. */
 const MAX_REQUESTS = 40;
 /** Limits request and reply size. */
 const MAX_ARGUMENTS = 20_000;

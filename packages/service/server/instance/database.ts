@@ -41,7 +41,9 @@ export function newerFormat(what: string): Problem {
 
 const TIMEOUT_MS = 3000;
 
-/** Replaces the client's errors, which include the whole command and could leak secrets. */
+/**
+ * Awaits a Redis reply with a timeout. Replaces the client's errors, which quote the command and could leak secrets.
+ */
 export async function awaitReply<T>(asked: Promise<T>): Promise<T> {
   const reply = asked.then((value) => ({ value }));
   const inTime = await atMost(systemClock, TIMEOUT_MS, reply, undefined).catch((error) => {

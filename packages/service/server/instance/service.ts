@@ -16,7 +16,7 @@ export interface Service {
   readonly redis: RedisClient;
   /** Returns the lock store. On a quorum, its cleanup continues after the response. */
   lockStore(waitUntil: (work: Promise<unknown>) => void): Store;
-  /** The namespace for a tenant's locks. Other keys start with this prefix plus `:svc:`. */
+  /** The namespace for a tenant's locks. The service's own keys start with `<namespace>:svc:`. */
   namespaceOf(owner: { readonly tenant?: string | undefined }): string;
 }
 

@@ -21,7 +21,7 @@ const KEY = /^(?:\.(?<tenant>[^:]+))?:\{(?:(?<lock>[^{}]+)\}|cron:(?<job>[^{}]+)
 const FOUND_AGO_MS = 3_600_000;
 const JOBS_PER_COMMAND = 100;
 
-/** Ignores unrelated keys that resemble ours. */
+/** Groups scanned keys into lock and job names by tenant, ignoring unrelated keys that resemble ours. */
 export function sortKeys({ options }: Service, keys: readonly string[]): Found {
   const found = new Map<string | undefined, { locks: Set<string>; jobs: Set<string> }>();
   for (const key of keys) {
@@ -52,7 +52,7 @@ export async function addFoundTenants(context: TenantContext, tenants: readonly 
   await awaitReply(addTenants(context, tenants, Date.now() - FOUND_AGO_MS));
 }
 
-/** Jobs register themselves, unless they've only ever run on the first release. */
+/** Adds jobs to the job list. Only jobs that have run solely on Holdfast's first release don't add themselves. */
 async function listJobs(context: TenantContext, jobs: readonly string[]): Promise<void> {
   const { list } = createJobOverview(context.db.store, context.service.namespaceOf(context));
   const parts = inParts(jobs, JOBS_PER_COMMAND);

@@ -47,7 +47,7 @@ export const JOBS_PACE = {
 
 const MAX_JOBS = 10_000;
 const JOBS_PER_REQUEST = 1000;
-/** Running jobs need additional reads. */
+/** Database requests per batch of jobs, including the extra reads for running jobs. */
 const REQUESTS_PER_PART = 4;
 /** Read multiple runs, because skipped deliveries don't reveal the job's state. */
 const RUNS = 12;

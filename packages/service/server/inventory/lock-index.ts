@@ -20,8 +20,8 @@ const NAMES_PER_COMMAND = 5000;
 const PLACEHOLDER = { member: "", score: Number.MAX_SAFE_INTEGER };
 
 /**
- * Only throttles writes. If the database loses the entries, the scan still finds the locks and tenants, and does so
- * immediately after a flush.
+ * When this instance last wrote each entry, used only for throttling. If the database loses the entries, the scan still
+ * finds the locks and tenants, immediately in the case of a flush.
  */
 const notedAt = /* @__PURE__ */ mapPerService<number>(10_000);
 

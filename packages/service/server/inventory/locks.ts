@@ -18,7 +18,7 @@ export interface AllLocks {
   readonly scannedAt: number | undefined;
   /** Whether all known names were read. */
   readonly allRead: boolean;
-  /** Whether the scan is also complete. */
+  /** Whether `allRead` is true and the scan is complete. */
   readonly complete: boolean;
 }
 
@@ -65,7 +65,7 @@ export async function readLocks(context: TenantContext, scan: Scan, shown: Shown
   return { locks, readAt, scannedAt: scan.scannedAt, allRead, complete: allRead && scan.complete };
 }
 
-/** Omits unknown names. */
+/** Reads the named locks, omitting those that don't exist. */
 export function readNamedLocks(context: TenantContext, names: readonly string[]): Promise<SeenLock[]> {
   return (context.service.nodes ? surveyNodes : readRecords)(context, names);
 }
@@ -106,7 +106,7 @@ function toLocalTime({ holder, waitingSince, ...lock }: RecordedLock, ahead: num
   };
 }
 
-/** On a quorum, a lock has no single record. */
+/** Reads locks from a quorum's nodes, where a lock has no single record. */
 async function surveyNodes(context: TenantContext, names: readonly string[]): Promise<SeenLock[]> {
   const store = batchedLockStore(context);
   const namespace = context.service.namespaceOf(context);

@@ -69,7 +69,7 @@ export async function advanceScan(context: TenantContext, pace: Pace, reserve: n
   const stored = readStored<Progress>(await awaitReply(db.redis.get(key)));
   let progress: Progress = stored ?? {};
   const isDue = () => nextStepAt(progress, pace) <= Date.now();
-  // No stored progress may mean a small database, where each caller needs to scan for itself.
+  // Without stored progress, skip the claim: the database may be small, in which case each caller scans for itself.
   if (stored && !(isDue() && db.hasRequests(reserve + 1) && (await claimSteps(context, stored))))
     return describe(stored, pace);
   const keys: string[][] = [];

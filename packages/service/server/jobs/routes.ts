@@ -56,7 +56,7 @@ export const jobHandlers = {
     checkName(c, jobPrefix(job));
     const history = await cronCommands(c).history({ job, limit }, timeLimits());
     const runs = history.runs.slice(0, limit);
-    // There's an unread gap between these runs and the older ones read for the status.
+    // Only report missed times since the oldest listed run. Older runs, read for the status, have gaps.
     const listedSince = runs.at(-1)?.scheduledAt ?? runs.at(-1)?.startedAt ?? 0;
     const missed = missedTimes(history)
       .map(Number)

@@ -52,7 +52,7 @@ export async function acquireAtOnce(
     });
   // On a quorum, an inQueue client retries with the same attempt, so the attempt must stay alive.
   const keepsAttempt = ["granted", "queued"].includes(reply.status) || (reply.status === "held" && inQueue);
-  // A client that knows the attempt ID may retry with it.
+  // Don't cancel leftover votes if the client knows the attempt ID, because it may retry with that ID.
   const leftVotes = reply.status === "held" && reply.unsettled === true && !isNamed(c, body);
   if (!keepsAttempt && (tries > 1 || leftVotes)) void cancelLater();
 

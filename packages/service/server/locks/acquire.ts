@@ -48,7 +48,7 @@ async function grant(c: ServiceContext, request: LockRequest, claim: Claim, wait
   const named = isNamed(c, body);
   const isNoted = c.var.principal.via === "jwt" || request.steals;
   const noted = isNoted ? noteCaller(c, claim.attempt, request) : undefined;
-  // One command can't acquire locks in different slots, so the SDK acquires them sequentially.
+  // `acquireAtOnce` returns undefined for locks in different slots, which the SDK then acquires sequentially.
   const atOnce = waits ? undefined : await acquireAtOnce(c, request, claim, noted);
   const granted = atOnce ?? (await acquireWaiting(c, request, claim, noted));
   if (granted instanceof Response) return granted;

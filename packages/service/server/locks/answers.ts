@@ -72,7 +72,8 @@ function blockedBy({ body }: LockRequest, name: string) {
 }
 
 /**
- * If the client sent no attempt ID, the retry was the service's own, so the lease ended before the response arrived.
+ * The error for an attempt whose lease has already ended. If the client sent no attempt ID (`named` is false), only the
+ * service could have retried, so the lease ended before the store's reply arrived.
  */
 export function ended(name: string, named: boolean): HoldfastError {
   const lock = JSON.stringify(name);

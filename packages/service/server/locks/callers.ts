@@ -9,9 +9,9 @@ import { type TenantContext, tenantContext } from "../instance/tenant.ts";
 import { isOwnAttempt } from "./claim.ts";
 import type { LockRequest } from "./lock-request.ts";
 
-// Tracks the caller behind each holder or waiter. Locks only store the attempt, and metadata is caller-controlled. The
-// service therefore records the caller in a separate key, for all user attempts and for API key attempts that wait or
-// steal. Every request in the attempt writes or extends this record, in case the database lost it.
+// Tracks the caller behind each holder or waiter. Locks only store the attempt, and metadata is caller-controlled, so
+// each caller record has its own Redis key. Records cover all user attempts, and API key attempts that wait or steal.
+// Every request in the attempt writes or extends the record, in case the database lost it.
 
 export interface Caller {
   /** The key's label, or `<issuer's name>|<sub>`. */

@@ -75,7 +75,7 @@ function agree(inBody: string | undefined, inHeader: string | undefined): string
  */
 const BOUND = /^hf\.[\w-]{16}\.[\w-]{22}$/;
 
-/** For requests that need no owner token: acquire, withdraw, count down. */
+/** Binds an attempt ID to the principal, for requests that need no owner token (acquire, withdraw, count down). */
 async function boundAttempt(principal: Principal, attemptId: string): Promise<string> {
   if (principal.via === "operator") return attemptId;
   const start = await startOfAttempts(principal);
