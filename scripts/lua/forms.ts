@@ -18,8 +18,8 @@ interface Form {
 const MAX_FIELDS = 32;
 
 /**
- * Generates these functions for each top-level form and rewrites direct calls to use them. The linker then drops the
- * form itself. Line numbers are preserved.
+ * Generates a decode and an encode function for each top-level form, and rewrites direct calls to use them. The linker
+ * then drops the form itself. Line numbers are preserved.
  */
 export function expandForms(lua: string): string {
   if (!/\bForm\.(decode|encode)\([A-Z]/.test(lua)) return lua;
@@ -67,7 +67,7 @@ function formOf(node: Statement): [name: string, form: Form] | undefined {
     const [name, type] = valuesOf(field);
     return { name: textOf(name) ?? "", isNumber: type?.type === "Identifier" && type.name === "tonumber" };
   });
-  // Other separators would be special characters in the pattern.
+  // Only allow space and comma, because the separator goes into a Lua pattern unescaped.
   const isForm = (separator === " " || separator === ",") && fields.length > 0 && fields.length <= MAX_FIELDS;
   return isForm && node.variables[0] ? [node.variables[0].name, { separator, fields }] : undefined;
 }

@@ -49,7 +49,7 @@ export function resolveNames(chunk: Chunk, module: string | undefined) {
   const calls = new Set<number>();
   const top: Scope = new Map();
   let scope = top;
-  /** Gives distinct names to locals that are in scope together. */
+  /** The number of locals in scope, used to give each a distinct name. */
   let localCount = 0;
 
   const last = chunk.body.at(-1);

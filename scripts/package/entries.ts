@@ -36,7 +36,7 @@ export const FOR_NODE: ReadonlySet<string> = new Set([
   "./gateway",
 ]);
 
-/** These also need Node, but share chunks with the others because stores and errors pass between them. */
+/** Node-only entry points that share chunks with the edge ones, because stores and errors pass between them. */
 export const FOR_NODE_SERVERS: ReadonlySet<string> = new Set([
   "./idempotency/express",
   "./idempotency/fastify",
@@ -63,7 +63,7 @@ export const PROGRAMS: Readonly<Record<string, string>> = {
 /** Libraries that users install themselves and share with the package. All others are bundled. */
 export const USERS_OWN = ["@opentelemetry/api", "hono", "ioredis", "react", "redis", "vitest", "zod"];
 
-/** The equivalent for executables, whose users haven't installed anything else. */
+/** Like `USERS_OWN`, but for the executables, whose users haven't installed anything else. */
 export const USERS_OWN_WITH_PROGRAMS = ["ioredis", "vitest"];
 
 /** An entry point's path in `dist`, without the extension. Its types share this path. */

@@ -95,7 +95,6 @@ export async function takenPorts(options: StartOptions): Promise<string | undefi
     const problem = await whyNot(options[key]);
     if (problem !== undefined) lines.push(`Port ${options[key]}, for the ${what}, ${problem}.`);
     const port = problem === undefined ? options[key] : await freePort();
-    // Include every option that differs from its default.
     if (port !== standard) flags.push(`--${flag} ${port}`);
   }
   if (lines.length === 0) return undefined;

@@ -72,7 +72,7 @@ async function releaseLeases(
 ): Promise<Response> {
   const { expiresAt = Number.POSITIVE_INFINITY, waitedMs } = body;
   const hasExpired = () => expiresAt <= Date.now();
-  // The store can't distinguish an expired lease from one released by an earlier request in this call.
+  // Check before releasing. The store can't tell an expired lease from one that an earlier try of this call released.
   const wasExpired = hasExpired();
   const claim = await heldClaim(c, body);
   const rows = leases.map(({ name, fence = 0 }) => ({ name, fence }));
@@ -154,8 +154,8 @@ export const extendAll: Handler<"extendAll"> = async (c, { body: { leases } }) =
 const MAX_FENCE_AHEAD_MS = 60_000;
 
 /**
- * Hold times are measured from the fencing token, so a future token would hide long holds by later holders. The error
- * isn't a 422, because that would make clients retry without `minFence`.
+ * Rejects a `minFence` too far in the future. Hold times are measured from the fencing token, so it would hide long
+ * holds by later holders. The error isn't a 422, which would make clients retry without `minFence`.
  */
 async function checkMinFence(
   c: ServiceContext,
@@ -163,7 +163,7 @@ async function checkMinFence(
 ): Promise<void> {
   const highest = Math.max(...leases.map(({ minFence = 0 }) => minFence));
   if (highest <= (Date.now() + MAX_FENCE_AHEAD_MS) * 1000) return;
-  // The database itself issues such tokens if its clock is ahead or was set back.
+  // Allow a token that a holder already has. The database issues future tokens if its clock is ahead or was set back.
   const { commands } = storeConnection(
     batchedLockStore(tenantContext(c)),
     c.var.service.namespaceOf(c.var.principal),

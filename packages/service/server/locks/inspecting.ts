@@ -47,7 +47,7 @@ function listIssuers({ service, tenant }: TenantContext): CheckedIssuer[] {
   );
 }
 
-/** Without JWT issuers there are no users, so the history is enough to identify holders. */
+/** Reads the caller records. Skips holders if there are no JWT issuers, since the history then identifies them. */
 function findCallers(context: TenantContext, locks: readonly Inspection[]): Promise<Map<string, Caller>> {
   const hasUsers = context.service.options.jwt.length > 0;
   const people = locks.flatMap(({ holders, waiters }) => [...(hasUsers ? holders : []), ...waiters]);

@@ -86,7 +86,10 @@ function toTarget(name: string, { kind, permits = 1, weight = 1 }: AcquireBody):
     : { ...whole, weight: READ_WRITE_CAPACITY, mode: "exclusive" };
 }
 
-/** Must be identical across an attempt's requests, because the store finds the queue entry by string match. */
+/**
+ * These terms must be identical in all of an attempt's requests, because the store finds its queue entry by string
+ * match.
+ */
 export function acquireFields(body: AcquireBody | AcquireAllBody): AttemptTerms {
   const { ttlMs, metadata, lockDelayMs, claimMs } = body;
   const { channel, nonce = "-", forMs = 0 } = ("inQueue" in body && body.inQueue) || {};

@@ -23,8 +23,8 @@ export const breakLock: Handler<"break"> = async (
     (holder === undefined || one.hash === holder) && (fence === undefined || one.fence === fence);
   const isOne = holder !== undefined || fence !== undefined;
   const before = await readHolders(c, name);
-  // The store compares this atomically. The hash is as precise as the fencing token, which quorum nodes may have
-  // recorded differently.
+  // The store atomically checks that this holder still has the lock. Prefer its hash, which is just as precise, because
+  // quorum nodes may have recorded different fencing tokens.
   const only = isOne ? (before.find(isMeant)?.hash ?? fence?.toString() ?? holder) : undefined;
   const broken = await connect(c).commands.forceRelease(name, attempt, timeLimits(), only);
   const after = await readHolders(c, name).catch(() => []);

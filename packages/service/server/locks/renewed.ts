@@ -27,5 +27,8 @@ export async function noteRenewals(c: ServiceContext, leases: readonly Extended[
   noteInUse(c, names, isRoutine ? ROUTINE_NOTE_EVERY_MS : undefined);
 }
 
-/** Recording usage makes alerts reread everything. A lock that stays in use only needs to keep its tenant active. */
+/**
+ * Routine renewals record usage only often enough to keep the tenant active, because that makes alerts reread
+ * everything.
+ */
 const ROUTINE_NOTE_EVERY_MS = 3_600_000;

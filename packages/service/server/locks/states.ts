@@ -16,7 +16,9 @@ import { isBound } from "./claim.ts";
 
 /** A lock's state lists up to this many holders and this many waiters. */
 const SHOWN = 20;
-/** Some changes don't show in the record, such as one waiter replacing another. */
+/**
+ * How often details are reread regardless, since the record misses some changes, such as one waiter replacing another.
+ */
 const REREAD_MS = 600_000;
 
 interface People {
@@ -72,7 +74,10 @@ async function findDetails(context: TenantContext, locks: readonly SeenLock[], c
   return found;
 }
 
-/** If the caller record for a user's lease is missing, the next renewal rewrites it without changing the version. */
+/**
+ * Whether a holder may be a user whose caller record is missing. The next renewal rewrites that record without changing
+ * the lock's version.
+ */
 function mayGetUser(
   { service }: TenantContext,
   { holder }: SeenLock,
@@ -89,7 +94,10 @@ function versionOf({ lastFence, holders, holder, waiting, joinedAt }: SeenLock):
   return [lastFence, holders, holder?.mode, waiting, joinedAt, Math.floor(Date.now() / REREAD_MS)].join();
 }
 
-/** The record is enough for a single holder with no queue. Times use the database's clock so they stay stable. */
+/**
+ * Reads a lock's holders and waiters, using only its record if it has one holder and no queue. Times use the database's
+ * clock so they stay stable.
+ */
 async function readPeople(context: TenantContext, lock: SeenLock): Promise<People> {
   const { attempt, fence, mode = "exclusive", metadata } = lock.holder ?? {};
   if (lock.holders === 1 && lock.waiting === 0 && attempt !== undefined && fence !== undefined) {

@@ -6,7 +6,7 @@ import { noteUsage } from "../inventory/lock-index.ts";
 /** With history disabled, short leases are only recorded if extended, which saves a request. */
 const SHORT_LEASE_MS = 30_000;
 
-/** Records an acquisition for lists and alerts. With history enabled, the history event does this instead. */
+/** Records an acquisition for lists and alerts. Does nothing if history is enabled, since its event records the use. */
 export function noteGrant(c: ServiceContext, names: readonly string[], ttlMs: number): void {
   if (!c.var.service.options.hasHistory && ttlMs > SHORT_LEASE_MS) noteInUse(c, names);
 }

@@ -99,7 +99,7 @@ class Watcher {
     }
   }
 
-  /** Resolves even after a database failure, because clients reconnect. */
+  /** Sends changes until the stream ends. Resolves even after a database failure, because clients reconnect. */
   async follow(): Promise<void> {
     const { db, onEvent, tenant } = tenantContext(this.#c);
     const { ending, end } = this.#stream;

@@ -86,7 +86,9 @@ function isSafeUrl(text: string): boolean {
   return (protocol === "https:" || (protocol === "http:" && local)) && username === "" && password === "";
 }
 
-/** If `text` has no hostname, sanitizes it so it can't contain the `|` that separates issuer name and user ID. */
+/**
+ * Returns the hostname, or else `text` sanitized so it can't contain the `|` that separates issuer name and user ID.
+ */
 function parseHost(text: string): string {
   return parseUrl(text)?.hostname || text.replaceAll(/[^\w.-]/g, "_").slice(0, 64);
 }

@@ -19,7 +19,7 @@ const MAX_QUIET_MS = 2 * DAY_MS;
 export async function metrics(c: ServiceContext): Promise<Response> {
   const { principal, service } = c.var;
   const own = tenantContext(c);
-  // Multiple tenants and history writes need more requests than a single list.
+  // Reserve four extra requests for reading multiple tenants and writing the history.
   const [scan] = await Promise.all([advanceScan(own, SCAN_PACE.monitor, READ_REQUESTS + 4), catchUp(own)]);
   const tenants = seesAllTenants(principal) ? await readTenants(own, scan) : undefined;
   const others = [...(tenants?.activeAt.keys() ?? [])].sort().map((tenant) => forTenant(own, tenant));

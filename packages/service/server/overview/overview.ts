@@ -8,7 +8,10 @@ import type { Handler } from "../instance/context.ts";
 import { type TenantContext, tenantContext } from "../instance/tenant.ts";
 import type { Principal } from "../options/options.ts";
 
-/** Per-minute statistics aggregate all locks. For restricted prefixes, up to this many events are counted instead. */
+/**
+ * Maximum events counted for a prefix-restricted caller, who can't use the stored statistics because they cover all
+ * locks.
+ */
 const MAX_COUNTED = 10_000;
 
 export const overview: Handler<"overview"> = async (c, { query: { minutes } }) => {
