@@ -74,8 +74,8 @@ export function httpCommands(
       });
 
     /**
-     * Returns `ended` if the page released the attempt meanwhile. Keeps tracking any attempt that may have state at the
-     * service.
+     * Sends an acquire request and returns its reply, or `ended` if the page released the attempt meanwhile. Keeps
+     * tracking any attempt that may have state at the service.
      */
     async function sendAcquire<Reply extends { readonly status: string }>(
       names: readonly string[],
@@ -161,7 +161,7 @@ export function httpCommands(
         });
         if (reply.status === "granted") {
           noteGrant(name, claim, reply, reply.fence);
-          // This request reported the wait time, even if a wake-up arrived first.
+          // Clear the unreported wait time. This request reported it, even if a wake-up arrived first.
           attempts.unreportedWait(name, claim);
         }
         if (reply.status === "queued")
@@ -193,7 +193,7 @@ export function httpCommands(
           const answers = parts.map(({ call, count }) =>
             transport.call(call, run, (answer) => readRemaining(answer, count)),
           );
-          // Wait for the worker's renewal reports, or a response from before a dialog would make the lease look
+          // Process the worker's renewals first. A response delayed by a dialog would otherwise make the lease look
           // expired.
           return (await Promise.all(answers).finally(standIn?.caughtUp)).flat();
         };

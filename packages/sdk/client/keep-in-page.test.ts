@@ -3,7 +3,7 @@ import { createLocks } from "../core/index.ts";
 import { memoryStore } from "../stores/memory/index.ts";
 import { keepInPage } from "./keep-in-page.ts";
 
-// Simulates a page with fake timers. test/browser covers hidden, frozen, and blocked pages.
+// test/browser covers hidden, frozen, and blocked pages.
 
 let page: EventTarget;
 beforeEach(() => {

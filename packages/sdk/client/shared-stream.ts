@@ -2,7 +2,6 @@ import { onAbort } from "../core/abort.ts";
 import type { ListenEvents } from "../core/store/subscribe.ts";
 import type { OnEvent, ReadStream } from "./streams.ts";
 
-/** A stream consumer: either the waiters or the watchers. */
 interface Use {
   readonly onEvent: OnEvent;
   readonly onEnd: () => void;
@@ -24,7 +23,7 @@ export class SharedStream {
     this.#read = read;
   }
 
-  /** Listens to a channel. Resolves as soon as messages could be missed. */
+  /** Listens to a channel. Resolves when listening stops, since messages can be missed from then on. */
   listen(channel: string, { ready, heard }: ListenEvents, signal: AbortSignal): Promise<void> {
     let wasOpen = false;
     const onEvent: OnEvent = (type, data) => {
@@ -87,7 +86,7 @@ export class SharedStream {
     const onEvent: OnEvent = (type, data) => {
       if (signal.aborted) return;
       wasOpen ||= type === "open";
-      // The service doesn't support wake-ups, as with multi-node locks.
+      // The stream opened without our channel, so the service doesn't support wake-ups (as with a quorum).
       if (names && type === "open" && data !== channel) this.#waiters?.onEnd();
       this.#waiters?.onEvent(type, data);
       this.#watchers?.onEvent(type, data);

@@ -36,7 +36,7 @@ export function streamsOver(
       if (ok && body) await readEvents(body, onEvent, onBytes, ended.signal);
       else await body?.cancel();
     };
-    // Without a stream, waiters and watchers poll, and those requests surface any error.
+    // Ignore errors. Without a stream, waiters and watchers poll, and those requests surface any error.
     await inSlot(transport.url, read, stop).catch(() => {});
     clock.clearTimeout(timer);
     ended.stop();

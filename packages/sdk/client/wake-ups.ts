@@ -15,7 +15,7 @@ export function subscribeOver(
   );
 }
 
-/** If the page already released the grant, tells the waiter to poll instead. */
+/** Returns the message, or "ask" (poll again) if it grants a lease to an attempt the page already released. */
 function unlessReleased(attempts: Attempts, message: string): string {
   const [type, nonce = "", fence] = message.split(" ");
   return type !== "granted" || attempts.grantedByWakeUp(nonce, Number(fence)) ? message : "ask";

@@ -98,7 +98,7 @@ export function watchWorker(client: Client): MessagePort {
   const onShow = () => post({ isLeft: false });
   const worker: WatchedWorker = ({ persisted, isLeft }) => {
     post({ lost: true, isLeft });
-    // Use a separate listener, because the page's client may close before the page returns.
+    // Listen for `pageshow` directly, because the page's client may close before the page is restored.
     if (isLeft) addEventListener("pageshow", onShow, { once: true });
     // A worker frozen with its page may resume, so it must invalidate and release its own leases.
     return persisted ? [] : [...open.values()];

@@ -43,9 +43,9 @@ function wallTime(clock: Clock): number {
   return readsDate && performance.now === platformNow ? platformWall() : clock.wall();
 }
 
-/** Generating random bytes takes microseconds regardless of length, so buffer enough for many tokens. */
+/** Bytes to buffer at a time. Each `getRandomValues` call takes microseconds regardless of length. */
 const DRAWN = 1024;
-/** Processes resumed from the same snapshot must not reuse the buffered bytes. */
+/** The buffer's maximum age, so processes resumed from the same snapshot don't reuse its bytes. */
 const FRESH_MS = 1000;
 let drawn = new Uint8Array();
 let drawnAt = 0;

@@ -50,7 +50,6 @@ export function variableNames(variables: object): string[] {
   }
 }
 
-/** Trims whitespace and invisible characters. */
 function bare(text: string): string {
   // Compiling a regex with Unicode properties uses a noticeable share of a Worker's CPU time.
   if (!/[^!-~]/.test(text)) return text;

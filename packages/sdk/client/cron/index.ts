@@ -105,7 +105,7 @@ function readState<Reply extends { readonly state: string }>(states: ReadonlySet
     states.has(answer.body.state as Reply["state"]) ? readTimed(answer) : undefined;
 }
 
-/** Validates the timestamp, because the response may come from a proxy. */
+/** Returns the body if it has a valid timestamp. A proxy's response might not. */
 function readTimed<Reply>({ body }: Answer): Reply | undefined {
   return Number.isSafeInteger(body.now) ? (body as Reply) : undefined;
 }

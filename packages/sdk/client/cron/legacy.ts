@@ -30,7 +30,6 @@ export function finishAtAnyService(
     .catch(ifRefused(resultTypes !== undefined, () => send({ ...plain, keepForMs })));
 }
 
-/** @param differs - Whether the fallback request differs from the rejected one. */
 function ifRefused<Reply>(differs: boolean, sendOther: () => Promise<Reply>) {
   return (error: unknown): Promise<Reply> => {
     if (differs && hasCode(error, "invalid-argument")) return sendOther();

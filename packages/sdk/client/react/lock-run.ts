@@ -79,7 +79,6 @@ export class LockRun {
     return this.#takingOver;
   }
 
-  /** Updates this run's queue position and lease status from the watched lock. */
   see({ holders, waiters }: WatchedLock): void {
     const state = this.#state;
     const position = waiters.findIndex((waiter) => this.isOwn(waiter)) + 1;
@@ -120,8 +119,8 @@ export class LockRun {
   }
 
   /**
-   * Stays in the queue until it has the lock, because the service may deny the takeover. Aborts with the run, because a
-   * later retry would evict the holder for nothing.
+   * Takes over the lock, staying in the queue until that succeeds, because the service may deny it. Aborts when the run
+   * ends, because a later retry would evict the holder for nothing.
    */
   async #steal(): Promise<void> {
     const { locks, name, options } = this.#request;
@@ -177,7 +176,7 @@ export class LockRun {
   }
 }
 
-/** A lease's signal aborts on loss, but not on release. */
+/** Calls `listener` when the lease ends. Its signal is only a fallback, because it doesn't abort on release. */
 function onEnd(lease: Lease, listener: () => void): void {
   if (isHeldLease(lease)) lease.leaseState.onEnd(listener);
   else lease.signal.addEventListener("abort", listener, { once: true });

@@ -96,7 +96,7 @@ export class LockStore {
     const { status } = this.#run?.state ?? {};
     const hasNewStatus = status !== this.#snapshot.status;
     if (hasNewStatus && this.#request) watcherOf(this.#request.locks).refresh();
-    // The watch's view of the queue may be older than the run's.
+    // Apply the watched state only after a loss, because its view of the queue may be older than the run's.
     if (status === "lost") this.#update();
     else this.#publish();
   }

@@ -31,7 +31,6 @@ function readLease({ status, body }: Answer): LeaseBody | undefined {
   return isValid ? lease : undefined;
 }
 
-/** Reads holder details from an error response. */
 function readBusy({ body }: Answer) {
   const { freeInMs = 0, heldForMs = 0, position = 0, storeTime } = body;
   if (!isWhole(freeInMs) || !isWhole(heldForMs) || !isWhole(storeTime)) return undefined;

@@ -89,7 +89,6 @@ export function problemError(
   );
 }
 
-/** Ignores unrecognized reasons. */
 function refusal(answered: string, problem: Problem): HoldfastError {
   const reason = REFUSAL_REASONS.find((known) => known === problem.reason);
   const why = [reason && `${reason}.`, describeFaults(problem)].filter(Boolean).join(" ");

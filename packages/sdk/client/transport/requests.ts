@@ -10,8 +10,6 @@ import type {
 } from "./bodies.ts";
 import type { Call } from "./transport.ts";
 
-// Converts lock commands to API requests.
-
 /** Limits on body size and list length, slightly below what the service accepts. */
 const MAX_BYTES = 16_000;
 const MAX_ROWS = 100;

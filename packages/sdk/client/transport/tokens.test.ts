@@ -77,7 +77,6 @@ it("uses a new token that seems expired until the service refuses it, since the 
   expect(getToken).toHaveBeenCalledTimes(2);
 });
 
-/** Creates a client whose service only accepts the token `good`. */
 function clientOf(getToken: GetToken) {
   const asked: string[] = [];
   const client = createClient({

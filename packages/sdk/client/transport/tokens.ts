@@ -131,8 +131,8 @@ export function tokenKeeper(tokens: Tokens, clock: Clock, isNeeded: () => boolea
 }
 
 /**
- * Returns milliseconds, or Infinity if unknown. The JWT isn't verified, because these values only schedule the next
- * refresh.
+ * Reads a JWT's expiration and lifetime in milliseconds (Infinity if unknown). The JWT isn't verified, because these
+ * values only schedule the next refresh.
  */
 function readTimes(token: string): { readonly expiresAt: number; readonly lifetimeMs: number } {
   const unknown = Number.POSITIVE_INFINITY;

@@ -89,7 +89,6 @@ export function createTransport({
 
   const post = (call: Call, init: RequestInit) => fetch(resolveUrl(call), { ...postOf(call), ...init });
 
-  /** Returns the token, or a failure if the provider throws or takes too long. */
   async function getTokenWithin(limitMs: number, { signal }: RunOptions): Promise<string | TryFailure> {
     const token = ready ? ready.then(() => tokens.get()) : tokens.get();
     const failed: TryFailure = {
@@ -130,7 +129,7 @@ export function createTransport({
       ? mayRefresh && (await atMost(clock, leftMs(), tokens.replace(), options.signal))
       : status === 401 && tokens.refuse(token);
     if (hasNextToken && mayRefresh)
-      // The rejected request had no effect and leaves nothing to withdraw, so count both as one.
+      // Skip `onSend` for the retry, because the rejected request had no effect and leaves nothing to withdraw.
       return tryOnce(call, { ...options, onSend() {} }, read, leftMs(), false);
     if (isTemporary(status, body))
       return {
@@ -226,7 +225,10 @@ export function parseJson(text: string): Record<string, unknown> | undefined {
 
 const PROBE_MS = 3000;
 
-/** A page can't distinguish a CORS rejection from a network failure, but a `no-cors` request succeeds despite CORS. */
+/**
+ * Returns the page's origin if CORS blocks it. That looks like a network failure, but a `no-cors` request still
+ * succeeds.
+ */
 async function refusedOrigin(fetch: typeof globalThis.fetch, url: string): Promise<string | undefined> {
   const origin = globalThis.location?.origin;
   if (!origin || origin === new URL(url).origin) return undefined;

@@ -117,7 +117,6 @@ export class Watcher {
     return hadStream;
   }
 
-  /** Returns the error if it fails. */
   async #read(names: readonly string[], signal: AbortSignal): Promise<HoldfastError | undefined> {
     try {
       const states = await this.#source.read(names, signal);

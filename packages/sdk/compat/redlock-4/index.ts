@@ -192,7 +192,6 @@ export class Redlock extends ErrorEmitter<"clientError"> {
   }
 }
 
-/** Converts a redlock 5 error to redlock 4's format. Rethrows other errors, such as invalid arguments. */
 function fail(message: string, error: unknown): never {
   const { name, code, attempts, message: why } = error as ExecutionError;
   if (name !== "ExecutionError") throw error;

@@ -48,8 +48,8 @@ export class Holding {
   }
 
   /**
-   * Calls `work` if the lock is still held. With multiple servers, skips verification because the chosen server might
-   * be down.
+   * Calls `work` if the lock is still held. Only a single server's lease goes through `beginWork`'s check. With
+   * multiple servers, the one checked might be down.
    */
   begin<T>(work: () => T | Promise<T>): T | Promise<T> {
     this.signal.throwIfAborted();

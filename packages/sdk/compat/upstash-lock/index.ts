@@ -161,7 +161,6 @@ export class Lock {
   }
 }
 
-/** Retries while the store is unavailable, like `@upstash/redis`. */
 async function withRetries<T>(work: () => Promise<T>): Promise<T> {
   const started = systemClock.now();
   for (let tries = 0; ; tries++) {

@@ -13,8 +13,8 @@ interface Release {
 }
 
 /**
- * Tracks releases that callers don't await. The client's next call on the same lock waits instead, because it could
- * otherwise overtake the release and find the lock busy. It waits no longer than the original caller would have.
+ * Tracks releases that callers don't await. The client's next call on the same lock waits for the release, so it can't
+ * arrive first and find the lock busy. It waits no longer than the original caller would have.
  */
 export class BackgroundReleases {
   readonly #clock: Clock;

@@ -2,11 +2,11 @@ import { onAbort } from "../abort.ts";
 import { backgroundTimer, sleep, systemClock } from "../clock.ts";
 import { ChunkQueue, sizeOf } from "./chunk-queue.ts";
 
-/** A shorter body finishes even if nobody reads it. A longer one moves at its reader's pace. */
+/** How far to read ahead. A shorter body finishes even if nobody reads it; a longer one moves at its reader's pace. */
 const AHEAD_BYTES = 1_048_576;
 /**
- * Next.js neither reads nor cancels the response to a client that has already disconnected, which looks the same as a
- * reader that starts late. Buffering more after this long releases the lock in the first case and loses nothing in the second.
+ * After this long without a reader, buffer up to `EXTRA_BYTES` more so the source can finish and release the lock.
+ * Next.js neither reads nor cancels the response to a disconnected client. A reader that's merely late loses nothing.
  */
 const UNREAD_MS = 10_000;
 const EXTRA_BYTES = 32 * AHEAD_BYTES;

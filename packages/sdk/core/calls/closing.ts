@@ -7,8 +7,8 @@ type WindDown = (until: AbortSignal | undefined) => Promise<void>;
 
 /** Creates a client's public `close`, which rejects without closing anything if `until` isn't a signal. */
 export function publicClose(windDown: WindDown): (options?: unknown) => Promise<void> {
-  // When used as a listener, `close` can receive any argument. The parameter is hidden because test runners would
-  // mistake it for `done` or fixtures.
+  // As a listener, `close` can receive any argument. The default value and `bind` hide the parameter, which test
+  // runners would mistake for `done` or fixtures.
   const close = async (options: unknown = {}) => windDown(checkSignal(Object(options).until, "until"));
   return close.bind(undefined);
 }
@@ -17,7 +17,7 @@ export function publicClose(windDown: WindDown): (options?: unknown) => Promise<
 export class Closing {
   readonly #createError: () => HoldfastError;
   readonly #windDown: WindDown;
-  /** Workers have no shutdown signal, and their requests can't share a controller. */
+  /** Undefined in Workers, which have no shutdown signal and can't share a controller between requests. */
   readonly #controller = isWorkerd() ? undefined : new AbortController();
   /** Aborts when the client is closed. */
   readonly signal: AbortSignal | undefined = this.#controller && completeSignal(this.#controller.signal);

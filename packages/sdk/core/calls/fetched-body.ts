@@ -35,7 +35,10 @@ function encodingsOf({ headers }: Response): string[] {
   return (headers.get("content-encoding") ?? "").toLowerCase().split(/\s*,\s*/);
 }
 
-/** Only a fetched response has a URL. workerd uses Content-Encoding to compress the body again. */
+/**
+ * Whether `fetch` may have decompressed the body. Only fetched responses have a URL. False in workerd, which uses
+ * Content-Encoding to compress the body again.
+ */
 export function mayBeDecoded(response: Response): boolean {
   return !!response.url && encodingsOf(response).every((name) => SIGNATURES.has(name)) && !isWorkerd();
 }

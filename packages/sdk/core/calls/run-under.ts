@@ -26,7 +26,7 @@ export function parseRelease(context: ClientContext, given: unknown): ReleaseMod
  */
 export async function runToEnd<T>(context: ClientContext, call: () => Promise<T>): Promise<T> {
   let end = () => {};
-  // Use a separate promise, because async stack traces only follow promises that nothing else awaits.
+  // Don't pass `call`'s own promise, because async stack traces only follow promises that nothing else awaits.
   context.current.keeper.background(
     new Promise<void>((resolve) => {
       end = resolve;
@@ -59,7 +59,7 @@ export async function runUnder<T>(
     outer.checkHeld();
     return await beginWork(lease, () => fn(lease));
   } catch (error) {
-    // An uncaught error would terminate the process before a background release finishes.
+    // Await the release, because an uncaught error would terminate the process before it finishes.
     isAwaited = true;
     throw restoreAbortReason(error, lease.signal);
   } finally {

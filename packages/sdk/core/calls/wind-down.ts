@@ -71,7 +71,7 @@ export async function endLeases(
     for (const lease of [...leases]) {
       if (isTimeUp) lease.abortFollowers();
       if (isLeftToAdopter(lease) && !mayStay(lease)) continue;
-      // Do this first, because only aborting reveals whether a run follows the signal.
+      // Abort before calling `mayStay` below, because only aborting reveals whether a run follows the signal.
       if (isTimeUp || !lease.storesResult) lease.askToStop();
       if (mayStay(lease)) {
         staysAny = true;
@@ -106,7 +106,7 @@ export async function waitWhile(clock: Clock, end: Moment, condition: () => bool
   while (clock.now() < end() && condition()) await sleep(clock, POLL_MS);
 }
 
-/** A lease that ends by storing a result is never handed over. It was only serialized for logging. */
+/** Serializing a lease hands it over, unless it ends by storing a result. Then it was only serialized for logging. */
 function isLeftToAdopter(lease: LeaseState): boolean {
   return lease.isHandedOver && !lease.storesResult;
 }

@@ -81,7 +81,6 @@ function isPlainRefusal(error: unknown): boolean {
   return hasCode(error, "unauthorized") || (hasCode(error, "refused") && error.reason !== undefined);
 }
 
-/** `cause` is the request's error or a sentence describing its response. */
 function describeDoubt({ outcome }: Doubts, cause: unknown): HoldfastError {
   if (typeof cause === "string") return new HoldfastError("unknown-outcome", `${outcome} Cause: ${cause}`);
   const why = cause instanceof HoldfastError ? cause.message : requestFailed(cause);

@@ -24,7 +24,10 @@ export const converted: Rule = (reply) => first(reply) === "converted";
 /** True if any lease was extended. */
 export const extended: Rule = (reply) => Array.isArray(reply) && reply.some((leftMs) => leftMs > 0);
 
-/** A read also blocks later writes with lower tokens. A token higher than the caller's belongs to another holder. */
+/**
+ * Successful reads count, because they block later writes with lower tokens. A reply with a higher token than the
+ * caller's is a rejection.
+ */
 export const guarded: Rule = (reply, [fence]) => first(reply) === "found" || String(reply) === fence;
 
 export const resized: Rule = (reply, [, capacity]) => String(reply) === capacity;

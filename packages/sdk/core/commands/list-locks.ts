@@ -82,7 +82,7 @@ export async function listLocks(
       const page = decodePage(namespace, reply);
       return { locks: page.locks, cursor: last(page.cursor) };
     } catch (error) {
-      // Scripts may be restricted to their declared keys.
+      // Fall back to SCAN, because scripts may be restricted to their declared keys.
       if (!store.scan || signal?.aborted || (error as Error).name !== "HoldfastError") throw error;
     }
 

@@ -79,7 +79,6 @@ export function lockCommands(store: Store, namespace: string, emit: Emit): Store
   };
 }
 
-/** Decodes one lock's entry in a multi-lock reply. */
 function inspected(name: string, reply: Reply = null): InspectReply | undefined {
   try {
     checkReadable(name, list(reply));
@@ -89,7 +88,7 @@ function inspected(name: string, reply: Reply = null): InspectReply | undefined 
   }
 }
 
-/** Unrelated keys that look like ours, or records from a newer version, must not fail the whole listing. */
+/** Ignores errors from unrelated keys or a newer version's records, so they don't fail the whole listing. */
 export function noLock(error: unknown): undefined {
   if (!isUnreadable(error)) throw error;
 }

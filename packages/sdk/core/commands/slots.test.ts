@@ -9,7 +9,6 @@ interface Request {
   readonly names: string[];
 }
 
-/** A store with two slots, chosen by the first letter of a name. `answer` returns the reply for each name. */
 function spreading(answer: (name: string) => number = () => 1): { store: Store; requests: Request[] } {
   const requests: Request[] = [];
   const nameOf = (key: string) => /\{(.*)\}/.exec(key)?.[1] ?? "";

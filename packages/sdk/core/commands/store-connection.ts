@@ -41,7 +41,7 @@ export function storeConnection(
   checkStore("storeConnection", store);
   checkNamespace(namespace);
   if (onEvent !== undefined && typeof onEvent !== "function") throw invalid("onEvent must be a function.");
-  // Omitted because a service that rewrites claims must see each attempt's command.
+  // Omit `cancelAll`, because a service that rewrites claims must see each attempt's command.
   const { cancelAll: _, values: _values, ...commands } = lockCommands(store, namespace, emitter(onEvent));
   return {
     commands,
