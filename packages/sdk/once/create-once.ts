@@ -102,11 +102,11 @@ function onceOver(context: TaskContext): Once & Closable {
 
   const methods: Pick<Once, "peek" | "forget"> & Closable = {
     peek: (key) => peek(context, key),
-    // `keys.map(once.forget)` passes an index.
+    // Ignore the index that `keys.map(once.forget)` passes.
     forget: (key, options) => forget(context, key, typeof options === "number" ? {} : (options ?? {})),
     close: context.open.closing.close,
   };
-  // Only a call with `whenRunning` can be skipped.
+  // The cast is safe because only a call with `whenRunning` can be skipped.
   return Object.assign(once, methods) as Once & Closable;
 }
 

@@ -22,7 +22,7 @@ export function describeError(error: unknown): string | null {
   }
 }
 
-/** If the response can't be stored, its status is still kept. */
+/** Serializes a failure response, or only its status if the response can't be stored. */
 export function describeResponse(response: Response, { json, types }: StoredResult): string | null {
   return json === null
     ? describeError(response)

@@ -11,9 +11,9 @@ export interface Keeping {
 /** The validated `keepForMs` option. */
 export interface KeepRule<T> {
   of(result: T): Keeping;
-  /** For a thrown redirect or 404. */
+  /** How long to keep a thrown redirect or 404. */
   readonly withoutResultMs: number;
-  /** For a running or failed attempt's record, which waiting calls must still be able to find. */
+  /** How long to keep a running or failed attempt's record, so waiting calls can find it. */
   readonly recordMs: number;
   /** Whether a result may be shared without being kept. */
   readonly mayBeZero: boolean;

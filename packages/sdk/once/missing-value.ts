@@ -1,7 +1,7 @@
 /** Matches what a template literal produces for a missing header or field, between separators. */
 const MISSING_VALUE = /(?<![\p{L}\p{N}])(null|undefined|NaN|\[object \w+\])(?![\p{L}\p{N}])/gu;
 
-/** Most keys contain none of these, which avoids compiling the pattern (milliseconds of Worker CPU time). */
+/** Checking for these first usually avoids compiling the pattern, which costs milliseconds of Worker CPU time. */
 const SIGNS = ["null", "undefined", "NaN", "[object "];
 
 const MAIL_ADDRESS = /[\w.+-]{1,64}@[a-zA-Z\d.]+/g;

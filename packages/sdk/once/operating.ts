@@ -75,7 +75,7 @@ export function canBeKey(text: string): boolean {
   return text !== "" && text.length <= TASK_LIMITS.keyLength;
 }
 
-/** Only `forgotten` modified anything. `changed` means the key ran again after the specified attempt. */
+/** The result of `forgetKey`. Only `forgotten` clears the key. `changed` means it ran again after the given attempt. */
 export type Forgetting = "forgotten" | "free" | "running" | "changed";
 
 export const NOT_FORGOTTEN: Readonly<Record<Exclude<Forgetting, "forgotten">, string>> = {

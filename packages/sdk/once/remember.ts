@@ -19,7 +19,7 @@ export class FailedThrow extends Error {
   }
 }
 
-/** Maps what the function threw to what the attempt should throw. */
+/** Returns the thrown value, wrapped in `FailedThrow` if it's a 404 that `remember` declines. */
 export function judgeThrown(thrown: unknown, remember: Remember | undefined): unknown {
   const answer = remember && asThrownSuccess(thrown)?.stored;
   if (!answer) return thrown;

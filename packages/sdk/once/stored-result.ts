@@ -42,7 +42,11 @@ export type Decoded<T> =
   | { readonly result: T; readonly resultDropped?: string }
   | { readonly thrown: StoredThrow };
 
-/** @throws HoldfastError `unavailable` if something else wrote the record. */
+/**
+ * Decodes a stored success.
+ *
+ * @throws HoldfastError `unavailable` if the stored result isn't valid JSON.
+ */
 export function decode<T>({ result, resultTypes, remembered }: Succeeded): Decoded<T> {
   if (resultTypes === THROWN) return { thrown: decodeResult(result) as StoredThrow };
   if (!remembered && resultTypes === undefined)

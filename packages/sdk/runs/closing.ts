@@ -62,7 +62,7 @@ export function createOpenRuns(maker: string, clock: Clock, ownLocks: Closable |
     try {
       await (ownLocks?.close({ until }) ?? endLeases(clock, finishBy, open.leases, release));
     } finally {
-      // A start that isn't withdrawn would look like a crash to the next process.
+      // Wait for pending withdrawals, or the next process would mistake those starts for crashes.
       await waitWhile(
         clock,
         () => finishBy() + LEAVE_MS,

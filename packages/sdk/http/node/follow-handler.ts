@@ -63,7 +63,8 @@ export function followHandler<Given extends object>(
     return awaitedReply.watch(callbacks);
   });
   const stopWatchingSocket = watchDestroy(target.req?.socket, () => lastAct.note("hang up"));
-  // Unless the handler ended by hanging up, a destroyed socket is a client disconnect, so a callback may still respond.
+  // If the handler's last act destroyed the socket, stop recording. After a client disconnect, a callback may still
+  // respond.
   void lastAct.known.then((act) => {
     isRunning = false;
     if (act === "hang up") recording.stop();
@@ -125,9 +126,9 @@ export function followHandler<Given extends object>(
     if (mayBeFromTheFront({ status, headers: response.headers }, isFreeing))
       throw new Error("the response may be that of a timeout in front.");
     if (!isFreeing) return kept;
-    // The handler may be waiting for response events.
+    // Stopping delivers the withheld `finish` and `close` events, which the handler may be waiting for.
     recording.stop();
-    // The handler may also contain a timeout.
+    // A timeout inside the handler may also have set this status.
     if (mayBeTimeout(said.status) && !invitesRetry(said) && said.status !== (await lastAct.known))
       throw new Error("the refusal may be a timeout's.");
     return undefined;
@@ -162,7 +163,7 @@ export function followHandler<Given extends object>(
 const TIMEOUT_STATUSES = [408, 503, 504];
 const WITHOUT_BODY = [204, 205, 304];
 
-/** Node allows statuses that `Response` rejects. They're treated as 500. */
+/** Statuses that Node allows but `Response` rejects become 500. */
 function toResponse({ status, headers, body }: Recorded): Response {
   const init = { status: status >= 200 && status <= 599 ? status : 500, headers: toHeaders(headers) };
   return new Response(WITHOUT_BODY.includes(status) ? null : body, init);

@@ -36,7 +36,7 @@ export function keepBody(request: IncomingMessage): () => void {
   return stop;
 }
 
-/** Avoids `complete`, which only reports this in HTTP/1 and doesn't work with test mocks. */
+/** Whether the whole body has arrived. `request.complete` only reports this in HTTP/1, and not in test mocks. */
 export function hasAllArrived(request: IncomingMessage): boolean {
   return Reflect.get(request, "_readableState").ended;
 }

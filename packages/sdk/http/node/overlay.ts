@@ -21,7 +21,7 @@ export function spareOf(target: ServerResponse): ServerResponse {
   return spare;
 }
 
-/** Excludes HTTP/2 pseudo-headers. */
+/** Returns the headers, except HTTP/2 pseudo-headers. */
 export function headersOf(target: ServerResponse) {
   return Object.entries(target.getHeaders()).flatMap(([name, value]) =>
     value === undefined || name.startsWith(":") ? [] : [[name, value] as const],

@@ -39,7 +39,7 @@ export function watchStatus<Given extends object>(
         const value: unknown = Reflect.get(real, key);
         if (isReadOnly(real, key)) return value;
         if (!isMethod(key, value)) return forHandler(value);
-        // Node compares `this` with the response that owns the socket.
+        // Call with the real object, because Node compares `this` with the response that owns the socket.
         return function (this: unknown, ...args: unknown[]) {
           const passed = key === "then" ? onAwait(args) : args;
           const self = this === proxies.get(real) ? real : this;

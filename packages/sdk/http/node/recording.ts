@@ -68,7 +68,7 @@ export function record(
   }
   const headIfFirst = (args?: unknown[]) => (hasBegun ? undefined : readHead(target, args));
 
-  /** No-op if the response has ended. */
+  /** Marks the recording as interrupted, unless the response has ended. */
   function cutOff(): void {
     begun.resolve(undefined);
     copy?.error(new Error("the response was cut off."));

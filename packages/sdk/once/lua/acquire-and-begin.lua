@@ -53,7 +53,7 @@ local function find_shared_answer()
   return { 'failed', task.error, task.result or '' }
 end
 
--- Returns nil if the call needs the lock.
+-- Returns the stored outcome for this call, or nil if the call needs the lock.
 local function find_answer()
   -- A retried request proceeds to the acquire, which returns its lease if still held.
   if Task.is_running_for(task, args.call_id) then return nil end

@@ -1,7 +1,8 @@
 -- Clears a `once` key's result and fingerprint, unless the key is running.
 --
 -- KEYS  1 the task
--- ARGV  1 the call ID  2 the fencing token of the attempt to clear; 0 for any
+-- ARGV  1 the call ID
+--       2 the fencing token of the attempt to clear; 0 for any
 -- reply {"forgotten" | "running", now}
 --       | {"other", now}: the latest attempt isn't the specified one
 --       | {"newer", now}: the record uses a newer format

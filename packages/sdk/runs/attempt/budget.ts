@@ -11,11 +11,14 @@ export interface RequestBudget {
   readonly rounds: number;
 }
 
-/** Check, try the lock, read its holder, check again, begin, list the job, finish, and release or record a failure. */
+/**
+ * One request each to check, try the lock, read its holder, check again, begin, list the job, finish, and release or
+ * record a failure.
+ */
 const FIXED_REQUESTS = 9;
 /** Begin, finish, and record a failure. */
 const REQUESTS_PER_RETRY = 3;
-/** A wait needs four requests to receive notifications. */
+/** Each of the three shares gets at least four requests, which a wait needs to receive notifications. */
 const MIN_REQUESTS = FIXED_REQUESTS + 3 * 4;
 const RENEWALS_PER_TTL = 3;
 

@@ -2,8 +2,8 @@ import { abortWith, onAbort } from "../../core/abort.ts";
 import { closedLeaseOf, type LeaseState } from "../../core/lease/lease-state.ts";
 
 /**
- * Forwards the `signal` option to a run until stopped. If it's a lease's signal, `close()` aborts it immediately, but
- * the run still gets time to finish: `close()` keeps that lease and aborts the run at the deadline.
+ * Forwards the `signal` option to a run until stopped. `close()` aborts a lease's signal immediately, so that abort is
+ * only forwarded at the close deadline. The lease is kept until then so the run can finish.
  */
 export function followCaller(signal: AbortSignal): { readonly signal: AbortSignal; stop(): void } {
   const followed = new AbortController();

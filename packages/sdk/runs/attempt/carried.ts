@@ -74,7 +74,7 @@ export function finishWithRelease(
   send: (record: EndRecord, ...release: ReleaseArguments) => Promise<FinishedWithRelease>,
 ): Finish {
   return (record, options) => {
-    // The function never ran, the lease was lost, or the function released it.
+    // Finish without releasing if the function never ran, or the lease is already lost or released.
     if (record.state === "withdrawn" || lease.remainingMs() === 0) return finishAlone(record, options);
     return releaseWith(lease, (...release) => send(record, ...release));
   };

@@ -81,7 +81,7 @@ async function sendEnd(clock: Clock, forMs: number, finish: Finish, record: EndR
   }
 }
 
-/** An attempt that never ran has no lease to go by, so this uses the default TTL. */
+/** How long to retry a withdrawal: the default TTL, since the attempt has no lease to go by. */
 const WITHDRAW_FOR_MS = 30_000;
 
 /** Cancels an attempt in the background if the store may have started it but the function never ran. */
@@ -120,8 +120,8 @@ export async function withdrawSparingly(
 }
 
 /**
- * An exhausted quota lasts the rest of the day or month. A full database, which may stop a script partway, can recover
- * sooner.
+ * Whether the daily or monthly quota is exhausted. Excludes a full database, which may stop a script partway and can
+ * recover sooner.
  */
 function isPlanUsedUp(error: unknown): boolean {
   return hasCode(error, "refused") && error.reason === "quota" && !(error instanceof UnacknowledgedError);

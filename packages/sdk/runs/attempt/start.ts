@@ -101,7 +101,7 @@ export function leaseOptions({ ask, ttlMs, signal }: Plan, patience: RunOptions 
   };
 }
 
-/** A server only rejects a new lease as stale if its clock was set back, and at most twice. */
+/** Limits tries after `stale`. A new lease is only stale if the server's clock was set back, and at most twice. */
 export const MAX_STALE_LEASES = 3;
 
 export function mismatchError({ lockName }: Plan): HoldfastError {

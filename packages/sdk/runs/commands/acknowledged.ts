@@ -10,7 +10,7 @@ export const began: Rule = (reply) => Array.isArray(reply) && reply[0] === "bega
 export const recorded: Rule = (reply, [, , state]) =>
   Array.isArray(reply) && reply[0] === "recorded" && state !== "withdrawn";
 
-/** Also applies to a retry, because the first execution may not have reached the replicas. */
+/** Matches a retry's reply too, because the first execution may not have reached the replicas. */
 export const wasFirst: Rule = (reply) => reply === 1;
 
 export const forgotten: Rule = (reply) => Array.isArray(reply) && reply[0] === "forgotten";

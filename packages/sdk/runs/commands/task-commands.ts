@@ -46,7 +46,7 @@ export interface BeginAsk {
   readonly id: string;
   /** True if the lock is known to be held for this task. */
   readonly held: boolean;
-  /** Which states end the call and are recorded in the history: task already running, or lock busy. */
+  /** Whether the call gives up if the task is `running` or the lock is `busy`. If so, the history records a skip. */
   readonly ends: { readonly running: boolean; readonly busy: boolean };
 }
 

@@ -81,7 +81,7 @@ export function createTaskReader(
     const first = await look(tasks, args, options);
     const ended = await endedRuns(store, namespace, locks, tasks, first, options);
     if (ended.length === 0) return first;
-    // Runs record their outcome before releasing the lock, so check whether this one just finished normally.
+    // Read again: a run that released its lock normally has recorded its outcome by now.
     const { now, found } = await look(tasks, args, options);
     const hasEnded = (run: FoundTask, i: number) => {
       const before = first.found[i];

@@ -1,7 +1,8 @@
 -- Returns task records.
 --
 -- KEYS  the tasks, at most 50
--- ARGV  1 "1" to include results  2 "1" to include each record's expiration time, which costs a command
+-- ARGV  1 "1" to include results
+--       2 "1" to include each record's expiration time, which costs a command
 -- reply {now, task, ...}, where a task is
 --       {state, attempts, start time, end time, deadline, "1" if the result is stored, error, result,
 --       fencing token, round, lock, the result's types, fingerprint,

@@ -141,7 +141,11 @@ function className(value: { readonly [Symbol.toStringTag]?: string }): string {
   return value[Symbol.toStringTag] ?? value.constructor.name;
 }
 
-/** @throws HoldfastError `unavailable` if something else wrote the record. */
+/**
+ * Restores a stored result.
+ *
+ * @throws HoldfastError `unavailable` if it can't be decoded.
+ */
 export function decodeResult(json: string | null, types?: string): unknown {
   if (json === null) return undefined;
   try {

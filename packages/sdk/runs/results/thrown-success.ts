@@ -31,14 +31,14 @@ export class ThrownSuccess {
 const NOT_FOUND = 404;
 const NEXT_REDIRECT = /^NEXT_REDIRECT;\w+;(.*);(3\d\d);$/s;
 /**
- * Next.js 15+ and earlier versions, respectively. `unauthorized()` and `forbidden()` are excluded because they mean
- * nothing was done.
+ * The `notFound()` digests in Next.js 15+ and earlier versions. `unauthorized()` and `forbidden()` are excluded because
+ * they mean nothing was done.
  */
 const NEXT_NOT_FOUND: readonly unknown[] = ["NEXT_HTTP_ERROR_FALLBACK;404", "NEXT_NOT_FOUND"];
 /** Set by React Router's `redirectDocument()` and `replace()`. Other headers, such as cookies, aren't stored. */
 const NAVIGATION_HEADERS = ["x-remix-reload-document", "x-remix-replace"];
 
-/** Returns `undefined` for a real failure. */
+/** Wraps a thrown redirect or 404. Returns `undefined` for anything else. */
 export function asThrownSuccess(thrown: unknown): ThrownSuccess | undefined {
   if (typeof thrown !== "object" || thrown === null) return undefined;
   const stored = describeNext(thrown) ?? describeResponse(thrown) ?? describeSvelteKit(thrown);

@@ -29,7 +29,7 @@ export function checkBinding(binding: HoldfastBinding | undefined): asserts bind
   );
 }
 
-/** A development server returns 503 when it can't find the Worker. */
+/** The error for a non-Holdfast response. A development server sends 503 if it can't find the Worker. */
 export function wrongAnswer(status: number, text: string, body: string): HoldfastError {
   if (status !== 503) return wrongClass(`it returned HTTP ${status}`);
   const answered = explained("the binding of durableObjectStore answered 503", platformWords(text, [body]));

@@ -91,7 +91,7 @@ export class HoldfastObject {
     // The runtime holds back messages and the response until the writes are durable.
     channels.flush();
     if (!hasWritten) return answer;
-    // The command is already stored, so don't report it as rejected. A later write sets the alarm.
+    // Ignore quota errors, because the command is already stored. A later write sets the alarm.
     await ensureSweep(storage, now).catch((error) => {
       if (!isQuotaFailure(error)) throw error;
     });

@@ -108,7 +108,7 @@ function listKeys(step: Step, cursor: string, prefix: string, count: number): [s
   return [page.cursor, ...keys.filter((key) => key.startsWith(prefix))];
 }
 
-/** Redis does list these locks, because SCAN can't tell whether a lock is free. */
+/** Free task locks are omitted from lists. Redis includes them because SCAN can't tell that they're free. */
 function isFreeTaskLock(step: Step, name: string): boolean {
   const lock = isTaskLock(name) ? findLock(step, name) : undefined;
   return lock !== undefined && lock.holders.length + lock.waiters.length === 0;

@@ -37,7 +37,7 @@ export function testClock(): Clock {
       hasFakeTimers() && origin?.setTimeout === setTimeout ? origin.at + Date.now() - origin.date : 0;
     const byPlatform = systemClock.now();
     latest = Math.max(latest, byPlatform + aheadMs, byDate);
-    // Also prevents the clock from moving backward when a fake `performance` starts at 0.
+    // Keeping this offset also stops the clock from moving backward when a fake `performance` starts at 0.
     aheadMs = latest - byPlatform;
     if (hasFakeTimers() && origin?.setTimeout !== setTimeout)
       origin = { setTimeout, at: latest, date: Date.now() };
@@ -79,7 +79,7 @@ export function storeTime(clock: Clock, database: MemoryDatabase): () => number 
   };
 }
 
-/** A timer spanning the whole lease would expire the lease in tests that run all timers. */
+/** Kept short, because one lease-long timer would expire the lease in tests that run all timers. */
 const WATCH_MS = 1000;
 
 /**
@@ -98,7 +98,6 @@ export function watchLeaseEnds(clock: Clock, database: MemoryDatabase, now: () =
   };
 }
 
-/** Expiration times of stored leases in all namespaces. */
 function listLeaseEnds(database: MemoryDatabase, now: number): number[] {
   const namespaces = new Set([...database.tables.keys()].map((key) => key.slice(0, key.indexOf(" "))));
   return [...namespaces].flatMap((namespace) => {

@@ -4,7 +4,10 @@ import type { RouterRoute } from "hono/types";
 /** A middleware or handler and its route. The router shares these entries across requests. */
 export type RouterEntry = [call: (c: Context, next: Next) => unknown, route: RouterRoute];
 
-/** `hono/route` won't work here: it only returns copies, and each copy of Hono has its own symbol for the match. */
+/**
+ * Returns the entries that match the request. `hono/route` only returns copies, and each copy of Hono has its own
+ * symbol for the match.
+ */
 export function matchedEntries({ req }: Context): readonly RouterEntry[] {
   const request = req as unknown as Record<symbol, unknown>;
   for (const key of Object.getOwnPropertySymbols(Object.getPrototypeOf(req))) {

@@ -15,7 +15,7 @@ export interface StepRun extends Step {
   isCombined: boolean;
   /** Whether Retry-After was set before the step started. Hono copies that header into the step's response. */
   readonly inheritsRetryAfter: boolean;
-  /** Whether another response came before this step's. */
+  /** Whether the request already had a response when this step produced its own. */
   isLate: boolean;
   thrown?: { readonly error: unknown };
   /** The step's response, or the `onError` response for its error. */
@@ -47,13 +47,13 @@ export function noteEnd(c: Context, run: StepRun, result: unknown, errorBefore: 
   }
 }
 
-/** A mounted step handles its own errors, so this may be an error response. */
+/** Records the response of a mounted step. It handles its own errors, so this may be an error response. */
 export function noteMountedResponse(c: Context, run: StepRun, response: Response): void {
   noteResponse(c, run, response, !run.thrown && isErrorUnanswered(c));
   if (run.thrown) noteFailure(c, run, describeError(run.thrown.error));
 }
 
-/** `onError` treats all errors alike and doesn't know what the handler did, so its status never releases the key. */
+/** Records a step's error. `onError` doesn't know what the handler did, so its status never releases the key. */
 export function noteError(c: Context, run: StepRun, error: unknown): void {
   run.thrown = { error };
   run.isLate = c.finalized;
@@ -66,7 +66,7 @@ export function noteError(c: Context, run: StepRun, error: unknown): void {
   });
 }
 
-/** @param isDuringOtherError - If true, `onError` may have set the status and headers for that other error. */
+/** @param isDuringOtherError - If true, `onError` may have set the status and headers for another step's error. */
 export function noteResponse(c: Context, run: StepRun, response: Response, isDuringOtherError = false): void {
   run.response = response;
   noteFailure(c, run, isDuringOtherError && response.status >= 400 ? describeError(undefined) : response);
@@ -92,7 +92,7 @@ function describeError(error: unknown, headers = new Headers()): Head {
   return { status: response.status ?? 500, headers };
 }
 
-/** Hono copies a response to add headers, but reuses its body. */
+/** Also compares bodies, because Hono reuses the body when it copies a response to add headers. */
 export function isSameResponse(one: Response, other: Response): boolean {
   return one === other || (one.body !== null && one.body === other.body);
 }

@@ -2,7 +2,7 @@
 
 local Once = {}
 
--- The Redis user may lack permission for the channel. Waiters then find the result by polling.
+-- Ignores errors, because the Redis user may lack permission to publish. Waiters then poll for the result.
 function Once.notify_waiters(channel)
   redis.pcall('PUBLISH', channel, 'ask')
 end

@@ -30,7 +30,7 @@ local TASK_FIELDS = {
   Hash.number('round', 'round', 0),
   -- The call that started the latest attempt while acquiring its lock. See `Task.encode_begun_by`.
   Hash.text('begun_by', 'call'),
-  -- Jobs only: recent calls that started an attempt that way or gave up (calls.lua).
+  -- Jobs only: recent calls that gave up, or started an attempt while acquiring the lock (calls.lua).
   Hash.text('calls', 'calls'),
   -- `once` only: recent calls that cleared the key (forget.lua).
   Hash.text('forgotten_by', 'forgotten'),
@@ -112,8 +112,8 @@ function Task.is_later_attempt(one, other)
   return one.fence > other.fence
 end
 
--- Includes the fencing token because an attempt started separately from the lock acquisition leaves
--- `begun_by` unchanged. The old value then no longer matches the task's token.
+-- Includes the fencing token so the value stops matching after a later attempt, even one that doesn't update
+-- `begun_by` because it acquired the lock in a separate request.
 function Task.encode_begun_by(call_id, fence)
   return call_id .. ' ' .. Form.digits(fence)
 end

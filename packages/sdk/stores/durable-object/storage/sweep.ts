@@ -9,12 +9,12 @@ import { deleteRecord, listExpiries } from "./rows.ts";
 
 /** A sweep reads each row once. At four sweeps a day, the free plan's read quota covers a million rows. */
 const MIN_PAUSE_MS = 6 * HOUR_MS;
-/** Rows written between sweeps may expire long before the rows the last sweep saw. */
+/** Limits the pause, because new rows may expire long before those the last sweep saw. */
 const MAX_PAUSE_MS = DAY_MS;
 /** Commands are blocked while a batch is swept. */
 const BATCH_RECORDS = 1000;
 
-/** Call this after a write. */
+/** Schedules a sweep if none is pending. Call after a write. */
 export async function ensureSweep(storage: Storage, now: number): Promise<void> {
   if ((await storage.getAlarm()) === null) await storage.setAlarm(now + MIN_PAUSE_MS);
 }

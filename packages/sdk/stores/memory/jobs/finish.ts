@@ -57,7 +57,6 @@ export function judgeEnding(
   return task.state === "running" || ending.state === "succeeded" ? "new" : "ignored";
 }
 
-/** The outcome of an attempt that ran. */
 interface Ending
   extends Pick<
     FinishAsk,
@@ -85,8 +84,8 @@ export function recordEnding(step: Step, task: TaskState, ending: Ending, endedA
 type EndedRun = FinishAsk & Ending & { readonly endedAt: number; readonly countsFor: number };
 
 /**
- * A retry records the outcome again if the job has since been removed. This matches Redis, where a removed job looks
- * like an interrupted script.
+ * Whether the job's record lacks this outcome, so a retry must record it again. This includes a removed job, which
+ * Redis can't tell from an interrupted script.
  */
 function isMissingInJob(step: Step, { task, state, endedAt, countsFor }: EndedRun): boolean {
   if ("once" in task) return false;

@@ -53,10 +53,7 @@ export function keepJob(step: Step, name: string, keepMs: number): Job {
   return job;
 }
 
-/**
- * Caps the scheduled time. Otherwise, a future time from a machine with the wrong date would hide all missed runs until
- * then.
- */
+/** Returns the scheduled time, capped so that a machine with a future date can't hide missed runs. */
 export function credibleTime({ now }: Step, { scheduledAt }: BeginAsk): number | null {
   return scheduledAt === null ? null : Math.min(scheduledAt, now + MAX_EARLY_MS);
 }
@@ -67,7 +64,7 @@ export function noteStart(step: Step, name: string, ask: BeginAsk, startedAt: nu
   const scheduledAt = credibleTime(step, ask);
   const job = keepJob(step, name, expression === null ? keepMs : Math.max(keepMs, SCHEDULED_KEEP_MS));
   if (expression !== null) {
-    // The first run may start early.
+    // A new schedule counts from its first scheduled time if that run starts early.
     const since =
       job.schedule && !hasNewSchedule(job, ask) ? job.schedule.since : Math.max(step.now, scheduledAt ?? 0);
     const missedAfterMs = ask.missedAfterMs ?? job.schedule?.missedAfterMs ?? null;

@@ -69,7 +69,9 @@ export function readHistory(step: Step, name: string, limit: number, hasEnded: H
   };
 }
 
-/** A run with no recorded outcome may be over, or may have been withdrawn after its task was deleted. */
+/**
+ * Returns the run with its actual state. A `running` entry may turn out to be abandoned, or withdrawn and so omitted.
+ */
 function withTrueState(step: Step, run: RunRecord, hasEnded: HasEnded): RunRecord[] {
   if (run.state !== "running") return [run];
   const task = findTask(step, run);

@@ -26,7 +26,7 @@ export interface TaskState {
   latest: AttemptId;
   /** The call that started the latest attempt while acquiring its lock. */
   begunBy: string | undefined;
-  /** Jobs only: recent calls that started an attempt that way or gave up, newest first. */
+  /** Jobs only: recent calls that gave up, or started an attempt while acquiring the lock. Newest first. */
   calls?: readonly string[];
   /** `once` only: recent calls that cleared the key, newest first. */
   forgottenBy: readonly string[];
@@ -83,7 +83,7 @@ export function parseTaskKey(key: string): Task {
   return occurrence === undefined ? { once: name } : { job: name, occurrence };
 }
 
-/** A `once` key's fingerprint no longer applies if every attempt failed with its own error. */
+/** Whether the fingerprints conflict. Never true for a `once` key that's failed or idle, unless it was interrupted. */
 export function hasOtherFingerprint(task: TaskState, fingerprint: string): boolean {
   const isFree =
     "once" in task.id && (task.state === "failed" || task.state === "idle") && !task.wasInterrupted;
@@ -114,7 +114,7 @@ export function startAttempt(
   task.lock = ask.lock;
   task.startedAt = now;
   task.deadline = now + ask.lockAtMostForMs;
-  // A manual run doesn't identify a trigger, so the occurrence stays with the trigger that claimed it.
+  // A manual run has no fingerprint, so keep that of the trigger that claimed the occurrence.
   if ("once" in task.id || ask.fingerprint !== "") task.fingerprint = ask.fingerprint;
 }
 

@@ -70,7 +70,7 @@ export function summarize(step: Step, name: string): ListedLock | undefined {
   };
 }
 
-/** Attempt IDs are secret, so only their SHA-1 is shown. `crypto.subtle` would resolve too late under fake timers. */
+/** Hashes an attempt ID, which is secret. `crypto.subtle` would resolve too late under fake timers. */
 export function hashAttempt(attempt: string): string {
   return bytesToHex(sha1(utf8ToBytes(attempt)));
 }

@@ -12,7 +12,7 @@ import { advance, leaveQueue } from "./queue.ts";
 export interface Extension extends Claim {
   readonly name: string;
   readonly ttlMs: number;
-  /** Gives locks that were acquired one at a time their combined lease's fencing token. */
+  /** Raises the lock's fencing token to match a multi-lock lease whose locks were acquired one at a time. */
   readonly minFence?: number | undefined;
 }
 

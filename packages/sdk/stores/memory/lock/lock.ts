@@ -73,7 +73,7 @@ export type Outcome = "released" | "broken" | "broke-a-lease" | "broke-nothing" 
 export const KEEP_MS = 60_000;
 const MAX_OUTCOMES = 16;
 
-/** Returns `undefined` if the name is unknown or belongs to a latch. */
+/** Returns the lock, or `undefined` if the name is unknown or a latch. */
 export function findLock(step: Step, name: string): Lock | undefined {
   const found = names(step).get(name);
   return found?.kind === "latch" ? undefined : (found as Lock | undefined);
@@ -142,7 +142,7 @@ function unusedLock(now: number): Lock {
   });
 }
 
-/** Adds `keptUntil`, which follows from the rest of a lock. */
+/** Adds a computed `keptUntil`. */
 export function withLifetime(state: Omit<Lock, "keptUntil">): Lock {
   return {
     ...state,
