@@ -2,7 +2,6 @@ import { processVariables } from "../core/platform.ts";
 import type { Store } from "../core/store/store.ts";
 import { findDatabase, readNamespace } from "../core/store/variables.ts";
 
-/** The most recent default store and the environment settings it was created with. */
 let latest: { readonly env: object; readonly settings: string; readonly store: Store } | undefined;
 
 /**

@@ -18,7 +18,7 @@ export function commit(hold: Hold): void {
 }
 
 function checkCommit(hold: Hold): void {
-  // On a retry, the other wrapper may replay its response, and this one would then look for its key under a different
+  // On a retry, the sibling wrapper may replay its response, and this one would then look for its key under a different
   // name.
   if (hold.hasSibling)
     throw invalid(

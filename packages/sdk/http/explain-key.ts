@@ -29,7 +29,7 @@ export interface ReadableResult {
 const CUT_OFF =
   "The request was cut off, so its effects are not known. A retry gets the status 409, unless the option remember lets it run again.";
 
-/** Returns `undefined` if the key is free. */
+/** Describes a key, or returns `undefined` if it's free. */
 export async function explainKey(
   commands: Pick<CronCommands, "look">,
   key: string,

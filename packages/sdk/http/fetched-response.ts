@@ -12,7 +12,7 @@ export async function correctEncoding(response: Response, stop: AbortSignal): Pr
   const { body: inspected } = cloneOf(response);
   if (!inspected) return response;
   const { body, head } = await partsToCopy(response, inspected, stop);
-  // Otherwise, the clone would buffer everything that's read from the original.
+  // Cancel the clone, or it would buffer everything read from the original.
   body.cancel().catch(() => {});
   return head === response ? response : new Response(response.body, head);
 }

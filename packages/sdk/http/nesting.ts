@@ -7,8 +7,9 @@ import { idempotentRun } from "./run.ts";
 import { INTERRUPTED, replay } from "./stored-response.ts";
 
 // An app and its route can both be wrapped. A replay by the outer wrapper would skip the inner one, whose scope may
-// distinguish more callers. The innermost wrapper therefore decides, and outer wrappers store nothing. It joins the
-// outer wrapper only if their scope and key are identical. Either way, the stricter `remember` wins.
+// distinguish more callers. The innermost wrapper therefore decides, and outer wrappers store nothing. Only if their
+// scope and key are identical does the inner wrapper defer to the outer one. Either way, the key is kept if any
+// `remember` would keep it.
 
 export function withOuter(hold: Hold | undefined): Hold[] {
   return hold ? [hold, ...withOuter(hold.outer)] : [];

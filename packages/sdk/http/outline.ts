@@ -15,8 +15,8 @@ export function mayBeRequestKey(key: string): boolean {
 }
 
 /**
- * Returns `undefined` unless the result is a `StoredResponse` or outline. An app may use similar keys for its own
- * results.
+ * Returns an outline, or `undefined` if the result is neither a `StoredResponse` nor an outline. An app may use similar
+ * keys for its own results.
  */
 export function outlineOf(key: string, result: string | null): Outline | undefined {
   if (result === null || !mayBeRequestKey(key)) return undefined;

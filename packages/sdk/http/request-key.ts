@@ -2,8 +2,6 @@ import { invalid } from "../core/errors.ts";
 import { digest } from "./digest.ts";
 import { parseIdempotencyKey } from "./key.ts";
 
-// Derives a request's `once` key from its caller and idempotency key. Shared by the wrappers and operator tools.
-
 /** A caller may be a bearer token, so only this hash is stored. */
 export function hashRequest(caller: string | number, key: string): Promise<string> {
   return digest([caller, key]);

@@ -64,7 +64,6 @@ export async function readResponse(
   return { stored: { status, headers, ...encodeBody(body.whole) }, unread };
 }
 
-/** Encodes the body as text if it's valid UTF-8 and no longer than base64. Otherwise uses base64. */
 function encodeBody(bytes: Uint8Array<ArrayBuffer>): { text?: string; base64?: string } {
   if (bytes.length === 0) return {};
   try {
@@ -76,7 +75,7 @@ function encodeBody(bytes: Uint8Array<ArrayBuffer>): { text?: string; base64?: s
   return { base64: toBase64(bytes) };
 }
 
-/** Stored if the handler started but its response is unknown. Only legacy builds return this status. */
+/** Stored if the handler started but its response is unknown. Only legacy builds send clients this 504. */
 export const INTERRUPTED: StoredResponse = { status: 504, notKept: "interrupted" };
 
 /** Placeholder for a response too large for the lock service. Its status is unknown. */

@@ -1,7 +1,8 @@
 -- Lets a task run again and resets its attempt count.
 --
 -- KEYS  1 task  2 job  3 run order  4 runs. A `once` key has only the first.
--- ARGV  1 "1" to also reopen a success  2 ID of an attempt whose lease is known to have ended, or ""
+-- ARGV  1 "1" to also reopen a success
+--       2 ID of an attempt whose lease is known to have ended, or ""
 -- reply {"reopened" | "succeeded" | "running" | "unknown", now}
 --       | {"newer", now}: a newer version wrote the record
 --

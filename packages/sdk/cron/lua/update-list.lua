@@ -1,9 +1,10 @@
 -- Updates the job list.
 --
 -- KEYS  1 job names  2 progress of the scan for unlisted jobs
--- ARGV  1 "add" | "drop" | "scanned"  2 TTL in ms
+-- ARGV  1 "add" | "drop" | "scanned"
+--       2 TTL in ms
 --       3.. job names; for "scanned", the next cursor, or "0" when finished
--- reply if "add" adds a new name to a long list, some other names for the caller to check; otherwise none
+-- reply if "add" adds a new name to a long list, some listed names to check for expiration; otherwise none
 --
 -- Must be atomic so that the list always has a TTL.
 local Form = require('locks.form')

@@ -2,7 +2,9 @@
 -- caller got no reply, so it doesn't know the fencing token that finish.lua needs.
 --
 -- KEYS  same as finish.lua
--- ARGV  1 call ID  2 keepForMs  3 lockAtMostForMs
+-- ARGV  1 call ID
+--       2 keepForMs
+--       3 lockAtMostForMs
 -- reply 1
 --
 -- Must be atomic, or another attempt could start midway.

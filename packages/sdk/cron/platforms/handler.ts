@@ -15,8 +15,6 @@ import { parseRun } from "../job/parse-run.ts";
 import type { JobContext } from "../job/requests.ts";
 import { abortBeforeLimit, type Stage, type TimeLimit, waitWithin } from "./time-limit.ts";
 
-// Shared by all platform wrappers.
-
 const CLIENT_OPTIONS = ["store", "env", "namespace", "host", "onEvent"] as const;
 /** Set by the platform or the wrapper. */
 const NOT_OFFERED = ["job", "occurrence", "firedBy", "dialect", "force", "throwOnFailure"] as const;
@@ -199,7 +197,6 @@ export function createHandler(
   };
 }
 
-/** Returns the options for `cron.run`. */
 function checkOptions(maker: string, options: CronHandlerOptions) {
   const runOptions = [...JOB_OPTIONS, ...COMMON].filter((key) => !NOT_OFFERED.some((one) => one === key));
   const known = checkKnown(options, [...CLIENT_OPTIONS, ...runOptions], `${maker} option`);
@@ -212,7 +209,10 @@ function checkOptions(maker: string, options: CronHandlerOptions) {
   return given;
 }
 
-/** Skips the default namespace and the store, because their environment variables may be missing at build time. */
+/**
+ * Validates the client options, except the default namespace and the store, whose environment variables may be missing
+ * at build time.
+ */
 function checkClient(maker: string, options: CronHandlerOptions): void {
   const { store: _store, namespace = DEFAULT_NAMESPACE, ...others } = options;
   createContext(maker, {}, { ...others, namespace });
@@ -252,7 +252,7 @@ function logWait(event: Extract<CronEvent, { type: "contended" }>): void {
   );
 }
 
-/** Otherwise, a duplicate would look like any other success in the platform's log. */
+/** Logs a duplicate, which would otherwise look like any other success in the platform's log. */
 function logDuplicate(outcome: Outcome<unknown>): void {
   if (outcome.outcome === "waited" || (outcome.outcome === "skipped" && outcome.why === "succeeded"))
     console.info(`holdfast: skipped ${outcome.job} ${outcome.occurrence}: it has already succeeded.`);

@@ -3,8 +3,6 @@ import { HOUR_MS, MINUTE_MS } from "../../runs/check.ts";
 import type { Schedule } from "./schedule.ts";
 import { createTimes, type Times } from "./times.ts";
 
-// Maps a delivery to its scheduled time.
-
 /** A longer delay means the run was started manually, retried, or fired in another time zone. */
 export const MAX_USUAL_DELAY_MS = HOUR_MS;
 

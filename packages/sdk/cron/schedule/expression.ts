@@ -3,8 +3,6 @@ import { checkOneOf } from "../../runs/check.ts";
 import { type Field, translateCron, translateQuartz, WEEKDAY } from "./fields.ts";
 import { tidy } from "./tidy.ts";
 
-// Detects a cron expression's dialect and interprets its fields.
-
 /**
  * How to interpret a cron expression.
  *

@@ -30,7 +30,7 @@ export function namedOccurrence(given: Date | string, latestMs: number): Occurre
   return { id, scheduledAt };
 }
 
-/** Returns `undefined` for an ID. */
+/** Returns the time in milliseconds, or `undefined` for an ID. */
 function readTime(given: unknown): number | undefined {
   if (given instanceof Date) {
     const ms = given.getTime();

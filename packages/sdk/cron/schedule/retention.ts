@@ -2,8 +2,6 @@ import { DAY_MS, TASK_LIMITS } from "../../runs/check.ts";
 import type { BeginAsk } from "../../runs/commands/task-commands.ts";
 import { parseStored, type Schedule, timesBetween } from "./schedule.ts";
 
-// Retention periods for occurrences and jobs.
-
 const MIN_OCCURRENCE_KEEP_MS = 7 * DAY_MS;
 /** A scheduled job's history is kept at least this long after a run. */
 export const LISTED_AS_MISSED_MS = 90 * DAY_MS;

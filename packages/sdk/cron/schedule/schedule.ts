@@ -34,7 +34,7 @@ export interface ScheduleOptions {
 
 /** Cached because each delivery parses its schedule several times and croner is slow. Schedules are stateless. */
 const parsed = /* @__PURE__ */ new Map<string, Schedule>();
-/** The lock service parses every job's schedule. */
+/** Limits the cache, because the lock service parses every job's schedule. */
 const MAX_PARSED = 100;
 
 /**

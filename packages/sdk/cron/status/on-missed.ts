@@ -140,7 +140,7 @@ function firstTime({ runs, now, scheduledSince }: JobHistory, schedule: Schedule
   return schedule.atOrBefore(runTime({ scheduledAt: null, startedAt: scheduledSince }));
 }
 
-/** A run abandoned by its own client has an error. */
+/** Unlike a crashed run, one abandoned by its own client has an error. */
 function hasCrashed({ state, error }: RunRecord): boolean {
   return state === "abandoned" && !error;
 }

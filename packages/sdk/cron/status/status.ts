@@ -28,6 +28,7 @@ export interface JobStatus {
   readonly error: string | null;
 }
 
+/** Computes a job's status from its history. */
 export function jobStatus(history: JobHistory & { readonly job: string }): JobStatus {
   const { job, schedule, timeZone, lastSucceededAt, runs, now } = history;
   const times = parseStored(history);
@@ -50,7 +51,7 @@ export function jobStatus(history: JobHistory & { readonly job: string }): JobSt
   };
 }
 
-/** The latest run may be a rerun of an earlier scheduled time. */
+/** Returns the state for `dueAt` or later, because the latest run may be a rerun of an earlier scheduled time. */
 function stateOfDueTime({ runs, now }: JobHistory, dueAt: number): JobStatus["state"] {
   const run = runs.find((one) => hasStarted(one) && runTime(one) >= dueAt && isCredible(one, now));
   return run ? readState(run, now) : "missed";
@@ -66,7 +67,10 @@ function readState({ state, startedAt }: RunRecord, now: number): JobStatus["sta
   return state === "running" && now - startedAt >= DAY_MS ? "abandoned" : state;
 }
 
-/** The runs may have expired. Legacy builds also let skipped deliveries push the latest run out of the history. */
+/**
+ * Infers the state from the last success and failure. The runs may have expired. Legacy builds also let skipped
+ * deliveries push the latest run out of the history.
+ */
 function stateWithoutRuns({ runs, schedule, lastSucceededAt, lastFailedAt }: JobHistory): JobStatus["state"] {
   // The job stopped so long ago that it's no longer listed.
   if (runs.length === 0 && schedule === null) return null;
@@ -93,7 +97,7 @@ function findMetUntil({ runs, lastSucceededAt, succeededUntil, now }: JobHistory
   return Math.max(recorded, ...listed.map(runTime));
 }
 
-/** Determines whether the job is failing. Used by status, the dashboard, metrics, and alerts. */
+/** Returns the job's error, or `null` if it isn't failing. Used by status, the dashboard, metrics, and alerts. */
 function findError({ runs, lastSucceededAt, lastFailedAt, lastError, now }: JobHistory): string | null {
   const succeededAt = lastSucceededAt ?? 0;
   const isRecorded = (lastFailedAt ?? 0) > succeededAt;

@@ -1,7 +1,8 @@
 -- Assigns a key to the first caller for a period that later calls don't extend.
 --
 -- KEYS   1 the key
--- ARGV   1 the call ID  2 the TTL in milliseconds
+-- ARGV   1 the call ID
+--        2 the TTL in milliseconds
 -- reply  1 if the key belongs to this call | 0 if it belongs to another one
 --
 -- Must be atomic, because the key could expire between the two commands.

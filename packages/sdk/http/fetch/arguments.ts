@@ -1,8 +1,6 @@
 import { invalid } from "../../core/errors.ts";
 import type { Platform } from "../connection.ts";
 
-// A fetch handler's first argument is a request, or an event containing one.
-
 /** The handler's arguments with a plain copy of the request, without any framework additions. */
 export type WithPlainRequest<Args extends unknown[]> = Args extends [{ readonly url: string }, ...infer Rest]
   ? [request: Request, ...Rest]

@@ -26,7 +26,7 @@ export function followHandler(
     if (freesKey(response, rules)) return undefined;
     if (await result.then(isInner, isInner)) return withheld(response);
     const { stored, unread } = await readResponse(copyUnlessStream(response), rules);
-    // Otherwise, the clone would buffer everything read from the original.
+    // Cancel the clone, or it would buffer everything read from the original.
     if (unread !== response) unread.body?.cancel().catch(() => {});
     if (!isAbandoned || !("notKept" in stored)) return stored;
     if (response.body) await discardRest(response.body.getReader(), lost);

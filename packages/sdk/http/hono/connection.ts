@@ -25,7 +25,7 @@ export function platformOf(c: Context): Platform {
   return { env: isWorkerd() ? c.env : undefined, waitUntil: waitUntilOf(c) };
 }
 
-/** `undefined` in processes that outlive their requests. */
+/** Returns `waitUntil`, or `undefined` in processes that outlive their requests. */
 export function waitUntilOf(c: Context): ((work: Promise<unknown>) => void) | undefined {
   try {
     const { executionCtx } = c;

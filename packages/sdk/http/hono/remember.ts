@@ -70,7 +70,7 @@ async function readOwnResponse(
   if (ownResponse === undefined || !isOvertaken) return INTERRUPTED;
   try {
     const { stored, unread } = await readResponse(cloneOf(ownResponse), parts, watchEnd);
-    // Otherwise, this copy would buffer everything read from the original.
+    // Cancel this copy, or it would buffer everything read from the original.
     unread.body?.cancel().catch(() => {});
     return await finishUnsent(stored, ownResponse, lost);
   } catch {

@@ -33,7 +33,7 @@ function Begin.decode_args(...)
     held_for_task = words[14] == '1',
     -- Whether the call gives up, instead of waiting, if this task is running.
     final_if_running = words[15] == '1',
-    -- Likewise if another occurrence is running or started too recently.
+    -- Whether the call gives up if another occurrence is running or started too recently.
     final_if_busy = words[16] == '1',
     occurrence = words[17],
     -- Minimum time the job stays listed after this run.

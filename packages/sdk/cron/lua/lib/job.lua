@@ -45,7 +45,8 @@ local JOB_FIELDS = {
   Hash.number('lives_until', 'lives', 0),
 }
 
--- Returns nil if there's no key or a newer version wrote the record. See runs.lua for the other keys.
+-- Returns the job, or nil if there's no key or a newer version wrote the record. See runs.lua for
+-- `order_key` and `runs_key`.
 function Job.read(key, order_key, runs_key)
   if not key then return nil end
   local job = Hash.read(key, JOB_FIELDS)

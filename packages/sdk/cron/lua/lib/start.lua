@@ -22,8 +22,8 @@ local RUNS_PER_TRIM = 15
 -- Schedulers start a run at most an hour early.
 local MAX_EARLY_MS = 3600000
 
--- Returns the scheduled time to store on the job, or nil for an ID. Stored times only increase, so without
--- the cap, a machine with the wrong date would hide every missed run until that date.
+-- Returns the scheduled time to store on the job, or nil if the occurrence is an ID. Stored times only
+-- increase, so without the cap, a machine with the wrong date would hide every missed run until that date.
 local function credible_time(args)
   return args.scheduled_at and math.min(args.scheduled_at, Clock.now() + MAX_EARLY_MS)
 end
@@ -117,7 +117,7 @@ local function update_job(args, job, attempt, must_be_listed)
     changes.scheduled_until = now + ttl_ms + Ttl.SPARE_MS
     ttl_ms = math.max(ttl_ms + Ttl.SPARE_MS, SCHEDULED_JOB_TTL_MS)
   end
-  -- The first run may start early.
+  -- The first run may start before its scheduled time.
   if has_new_schedule(args, job) then changes.scheduled_since = math.max(now, time or 0) end
   if args.lock == 'job' then Job.add_start(job, changes, attempt) end
   if must_be_listed then changes.listed_until = now + LISTED_FOR_MS end

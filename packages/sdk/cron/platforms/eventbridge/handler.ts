@@ -125,7 +125,7 @@ function checkOptions(options: CronHandlerOptions): CronHandlerOptions {
   return unscheduled;
 }
 
-/** `requireDone` would advise turning on waiting, which is already the default here. */
+/** Throws if the wait timed out. `requireDone` would advise turning on waiting, which is already the default here. */
 function checkWait(
   outcome: Outcome<unknown>,
   { overlap, whenRunning }: CronHandlerOptions,

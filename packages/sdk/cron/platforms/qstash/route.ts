@@ -122,7 +122,6 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
   };
 }
 
-/** Returns the options that all wrappers share. */
 function checkOptions(options: QStashOptions): CronHandlerOptions {
   checkObject(options, "withQStash option");
   const { url, ...shared }: QStashOptions & CronHandlerOptions = options;
@@ -153,8 +152,8 @@ function findResult(returned: unknown, incoming: Incoming): unknown {
 }
 
 /**
- * Other jobs treat a 404 or a redirect as finished work, whether it's returned or thrown. QStash retries those, and if
- * one were recorded as a success, the retry would get a 200 and the message would never reach the dead-letter queue.
+ * Outside `withQStash`, a returned or thrown 404 or redirect counts as finished work. QStash retries those, and if one
+ * were recorded as a success, the retry would get a 200 and the message would never reach the dead-letter queue.
  */
 async function requireSuccess(call: Promise<unknown>): Promise<unknown> {
   const result = await call.catch((error: unknown) => {

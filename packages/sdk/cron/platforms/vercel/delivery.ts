@@ -77,7 +77,8 @@ export function createDelivery<Args extends unknown[]>(
 
   return (exchange, args, work) => {
     const answer = deliver(exchange, args, work);
-    // A handler that writes its own response finishes it before the success is recorded, and Vercel may then freeze it.
+    // A handler that writes its own response ends it before the success is recorded, and Vercel may then freeze the
+    // process.
     if (exchange.status() !== undefined) createBackground(maker, undefined)(answer, { endsWithCall: true });
     return answer;
   };

@@ -80,7 +80,6 @@ export function readExchange(maker: string, [first, second]: readonly unknown[])
   );
 }
 
-/** A route that returns a `Response`. */
 function returning(request: WebRequest): Exchange {
   return {
     request,

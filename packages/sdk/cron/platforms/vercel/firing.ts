@@ -5,8 +5,6 @@ import { fitTrigger } from "../trigger.ts";
 import type { WebRequest } from "./exchange.ts";
 import { findLongestDelayMs, fromVercel, readScheduleName } from "./occurrence.ts";
 
-// Maps a request to a job and run.
-
 /** Returns an environment variable, or "" if it isn't set. */
 export type ReadVariable = (name: string) => string;
 
