@@ -48,7 +48,7 @@ export type CommitResult = { readonly status: WriteOnceStatus; readonly replies?
 /** Idempotent commands for `transaction`. */
 export interface TransactionCommands extends WritingCommands {
   /**
-   * Sends no request.
+   * Validates and parses the commands into a batch. Sends no request.
    *
    * @throws HoldfastError `invalid-argument` if a single script can't run the commands under these locks.
    */
@@ -77,7 +77,7 @@ export function transactionCommands(
   run: ScriptCaller,
   scripts: WorkScripts,
 ): TransactionCommands {
-  /** A single endpoint may hide a cluster, which only a cross-slot error reveals. */
+  /** Translates a cross-slot error. A cluster behind a single endpoint can't be detected until a request fails. */
   const inOneSlot = <T>(names: readonly string[], request: Promise<T>) =>
     request.catch((error) => {
       throw failedAcrossSlots(store, error) ? inSeveralSlots(names) : error;
@@ -128,7 +128,10 @@ function decodeResult({ names, keys, args }: Batch, reply: Reply | undefined): B
   return { status, index, reason: redact(text(line), [...keys, ...args]) };
 }
 
-/** Fails a read whose reply was altered in transit, because the callback might write the corrupted value back. */
+/**
+ * Like `decodeResult`, but reports a read as failed if its value was altered in transit, because the callback might
+ * write the corrupted value back.
+ */
 function decodeReads(reads: Batch, reply: Reply | undefined): BatchResult {
   const result = decodeResult(reads, reply);
   if (result.status === "failed") return result;

@@ -99,7 +99,7 @@ const KINDS: Readonly<Record<string, readonly [string, (word: string) => boolean
  * @param rest - The arguments after the options.
  */
 function findConflict(options: string, rest: readonly string[]): string | undefined {
-  // Redis accepts them in the other order.
+  // Redis does accept a comparison such as IFEQ if it comes before NX or XX.
   if (/[NX]X.* IF/.test(options)) return "cannot have a comparison after NX or XX";
   if (options.includes("INCR") && rest.length > 2) return "can have only one pair with INCR";
   if (options.includes("IDMP") && rest[0] !== "*") return 'needs the id "*" with IDMP or IDMPAUTO';
@@ -109,7 +109,8 @@ function findConflict(options: string, rest: readonly string[]): string | undefi
 }
 
 /**
- * `which` identifies the command in errors. Errors omit the arguments, which may be confidential.
+ * Validates a write command's arguments. Errors identify the command as `which` and omit the arguments, which may be
+ * confidential.
  *
  * @throws HoldfastError `invalid-argument` if `words` doesn't match the command's syntax in the table.
  */

@@ -127,7 +127,7 @@ export function createGuard(options: GuardOptions = {}): Guard {
     options: GuardedDeleteOptions,
     action: GuardAction,
   ): Promise<GuardedWrite> {
-    // `options` may be a lease, whose token can change during a conversion.
+    // Read the token before sending. `options` may be a lease, whose token changes on an upgrade or downgrade.
     const own = options.fence;
     const { fence } = await send(key, options, action);
     return { outcome: fence === own ? "written" : "stale", fence };

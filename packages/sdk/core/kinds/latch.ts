@@ -125,7 +125,7 @@ export function latch(
         await inbox.next(Math.min(pauseMs, keepMs / 3, lastPollInMs), signal);
       } while (leftMs() > 0);
     } catch (error) {
-      // The last poll failed only because the wait ended.
+      // Ignore `unavailable` if the last poll failed only because the wait ended. That's reported as a timeout below.
       const isLate = remaining !== undefined && leftMs() <= 0 && !signal?.aborted;
       if (!isLate || (error as Partial<HoldfastError>).code !== "unavailable") throw error;
     } finally {

@@ -94,7 +94,8 @@ async function requestUnlessDown<T>(
   fn: Work<T>,
 ): Promise<{ readonly result: T } | { readonly outage: HoldfastError }> {
   const started = instant(systemClock);
-  // A failed call is canceled in the background by its attempt ID, which would end a later lease with the same ID.
+  // Only the first call uses `attemptId`. A failed call is canceled in the background by its ID, which would end a
+  // later lease with the same ID.
   const { attemptId: _, ...reusable } = given;
   const remaining = (): RequestOptions =>
     given.waitMs === undefined
@@ -111,7 +112,7 @@ async function requestUnlessDown<T>(
     const patience: Patience = {
       budgetMs: limitMs,
       attemptMs: limitMs,
-      // Otherwise the store would split the time between retries, and a slow response would fit in none of them.
+      // With `patienceMs`, the store would split the time among retries, leaving each too short for a slow response.
       patienceMs: undefined,
       onRetry: () => (wasRetried = true),
       onBusy: () => (hasResponded = true),
@@ -144,7 +145,8 @@ async function requestUnlessDown<T>(
       // A full database rejects joining the queue, but can still tell a non-waiting call that the lock is held.
       const probe = await tryWithin(answerWithinMs, { ...reusable, waitMs: 0 }, NO_RETRIES).catch(
         (thrown) => {
-          // If it is held, report why this call can't wait for it, as `request` does.
+          // `timeout` means the lock is held. Like `request`, throw the original error, which says why this call can't
+          // wait.
           throw !hasRun && hasCode(thrown, "timeout") ? error : thrown;
         },
       );
@@ -164,9 +166,11 @@ async function requestUnlessDown<T>(
     } else if (confirmWithinMs) {
       return { outage: error };
     } else {
-      // The last retry may have timed out only because it had little time left, so allow a full one.
+      // If the call was retried, its last retry may have timed out only because it had little time left. In that case,
+      // the confirming call gets the full time limit.
       confirmWithinMs = wasRetried ? answerWithinMs : Math.max(answerWithinMs / 4, MIN_LIMIT_MS);
-      // Requests that fail quickly must not turn a brief interruption into an outage.
+      // Wait out the rest of `answerWithinMs`, so that fast failures don't make a brief interruption look like an
+      // outage.
       await sleep(systemClock, answerWithinMs - tookMs, given.signal);
     }
   }

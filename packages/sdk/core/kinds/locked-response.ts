@@ -14,7 +14,10 @@ import type { Weight } from "./semaphore.ts";
 /** Default limit on how long a response holds its lock, because a body may never end. */
 const RESPONSE_HOLD_MS = 300_000;
 
-/** A source's `cancel()` may never settle. For example, an async generator can't return until it next yields. */
+/**
+ * How long to wait for the source stream's `cancel()`, which may never settle. For example, an async generator can't
+ * return until it next yields.
+ */
 const CLEANUP_MS = 5000;
 
 const USAGE = "lockedResponse(locks, name, options, fn)";
@@ -105,8 +108,8 @@ export async function lockedResponse(
 type Respond = (lease: Lease) => Response | Promise<Response>;
 
 /**
- * The body is read inside `request`, which renews and releases the lease, and makes `waitUntil` and `close()` wait for
- * it.
+ * Runs `fn` under the lock and resolves with its response. The body is read inside the `request` callback, so `request`
+ * renews and releases the lease, and `waitUntil` and `close()` wait for the body.
  */
 function respondUnder(
   request: (work: (lease: Lease) => Promise<void>) => Promise<unknown>,

@@ -71,8 +71,8 @@ export interface Mutexes extends AsyncDisposable {
    *
    * A running callback keeps its lock until the `until` signal aborts. For `update` and `transaction`, the lease signal
    * only aborts at that point. Their callback then gets another half second to clean up, but its result isn't written.
-   * All other signals abort immediately. Any other lease that was serialized to JSON is left to its adopter and is no
-   * longer renewed here.
+   * All other signals abort immediately. A lease that was serialized to JSON and has no running callback is left to its
+   * adopter and is no longer renewed here.
    *
    * @throws HoldfastError `unavailable` if a lease can't be released by the deadline, less than a second after `until`
    * aborts. The lease is left to expire.
@@ -113,7 +113,10 @@ export function createMutexesFor(maker: string, options: LocksOptions): Mutexes 
 /** The mutex methods that jobs and `once` need. */
 export type TaskMutexes = Pick<Mutexes, "acquire" | "tryAcquire" | "close">;
 
-/** Keeps `update` and `request` out of job and `once` bundles. The store must support values. */
+/**
+ * Like `createMutexesFor`, but omits `update` and `request` to keep them out of job and `once` bundles. The store must
+ * support values.
+ */
 export function createTaskMutexes(maker: string, options: LocksOptions): TaskMutexes {
   const context = createContext(connectToStore(maker, options, leaseCommandsWithoutValues), options);
   const { close } = context.closing;

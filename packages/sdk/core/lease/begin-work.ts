@@ -24,7 +24,7 @@ const MAX_BLOCKS = 1000;
  * @throws LockLostError if the lease has ended, or the error from extending it. In either case, `work` hasn't started.
  */
 export function beginWork<T>(lease: Lease, work: () => T | Promise<T>): T | Promise<T> {
-  // A nested lease ends with the outer one.
+  // Skip the checks for a nested lease, which ends with the outer one.
   if (!isHeldLease(lease)) return work();
   lease.leaseState.checkHeld();
   if (wasHeldUp(lease)) return lease.extend().then(() => beginWork(lease, work));

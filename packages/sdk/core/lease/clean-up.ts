@@ -85,13 +85,14 @@ export function createCleanUp({
           inContext: captureContext(),
           leftMs: () => msUntil(clock, until),
           isUrgent: false,
-          // Only reached if the runtime drops a request without settling it.
+          // This delay exceeds the request timeout, so it only elapses if the runtime drops a request without settling
+          // it.
           resendAfterMs: () => 2 * MAX_LIMIT_MS,
           expire() {
             unfinished.delete(removal);
             resolve();
           },
-          // Tasks are only batched if they share a `send` function.
+          // Tasks that share a `send` function are batched. If the store can't batch, give each task its own function.
           send: together ? send : (removals: readonly Removal[], failures) => send(removals, failures),
           leftovers,
           alone,

@@ -23,7 +23,7 @@ const BEFORE_ALL_FENCES = 0;
 export function convert(send: SendConvert, lease: LeaseState, mode: LeaseMode): Promise<void> {
   return lease.inTurn(async () => {
     await learnMode(send, lease, repeatFor(lease.budgetMs()));
-    // An unanswered conversion may have changed the fencing token. Retrying it returns the current token.
+    // An unanswered conversion may have changed the fencing token, so resend it first to learn the current token.
     const unanswered = lease.unansweredConversion;
     if (unanswered !== undefined && unanswered !== mode) await sendConversion(send, lease, unanswered);
     const status = await sendConversion(send, lease, mode);

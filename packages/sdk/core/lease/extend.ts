@@ -71,7 +71,10 @@ export function applyExtension(emit: Emit, lease: LeaseState, answer: TimedExten
     emit?.({ type: "extended", name, fence, remainingMs: Math.floor(lease.leftMs()), durationMs });
 }
 
-/** Returns an error for each lease whose mode is still unknown. Holders must not rely on those leases yet. */
+/**
+ * Fetches each lease's mode from the store. Returns an error for each lease whose mode is still unknown. Holders must
+ * not rely on those leases yet.
+ */
 async function learnModes(
   { commands }: ExtendContext,
   extensions: readonly Extension[],
@@ -85,7 +88,7 @@ async function learnModes(
   return failures;
 }
 
-/** Returns one result per row. Never rejects. */
+/** Extends the lease on each row's lock and returns one result per row. Never rejects. */
 export async function extendNames(
   { clock, commands }: ExtendContext,
   rows: readonly (Claim & { name: string; ttlMs: number })[],
@@ -109,7 +112,10 @@ export async function extendNames(
   return (await Promise.all(portions(rows).map(sendPortion))).flat();
 }
 
-/** A multi-lock lease is lost if any of its locks is. To be safe, time is measured from the earliest request. */
+/**
+ * Combines per-lock results into one for the lease, which is lost if any of its locks is. To be safe, time is measured
+ * from the earliest request.
+ */
 export function combineAnswers(answers: readonly ExtendAnswer[]): ExtendAnswer {
   const { sentAt } = answers.reduce((earliest, next) =>
     next.sentAt.now < earliest.sentAt.now ? next : earliest,

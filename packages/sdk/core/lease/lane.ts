@@ -42,7 +42,7 @@ interface Entry {
   readonly task: Task;
   /** Consecutive failures. */
   failures: number;
-  /** Set if the store rejected only this task. */
+  /** The earliest time to retry. Set if the store rejected only this task. */
   retryAt: number;
   isSent: boolean;
 }
@@ -55,7 +55,7 @@ interface Request {
 export const MAX_BATCH_NAMES = 100;
 /** Shrinks the batch after a failure, in case its size or a single lock caused the failure. */
 const SHRINK_SHARE = 1 / 10;
-/** Concurrency limit while the store is responding. Otherwise, the limit is one. */
+/** Maximum concurrent requests while the store is responding. After a failure, the limit is one. */
 const MAX_REQUESTS = 8;
 
 /**
@@ -79,7 +79,10 @@ export class Lane {
   #window = MAX_REQUESTS;
   /** Batch size limit, adjusted to what the store accepts. */
   #maxNames = MAX_BATCH_NAMES;
-  /** Backoff can't rely on the timer alone, because Workers drop timers when the request that set them ends. */
+  /**
+   * When the current backoff began. A timer alone isn't enough, because Workers drop timers when the request that set
+   * them ends.
+   */
   #pausedSince = Number.NEGATIVE_INFINITY;
   #timer: unknown;
   #isScheduled = false;
@@ -231,7 +234,7 @@ export class Lane {
       this.#failures++;
       return;
     }
-    // The store may accept other requests. Smaller batches isolate the task or size it rejects.
+    // This isn't an outage, so other requests may succeed. Shrink the batch to isolate the rejected task or size.
     this.#failures = 1;
     const names = entries.reduce((sum, { task }) => sum + task.names.length, 0);
     this.#maxNames = Math.min(this.#maxNames, Math.ceil(names * SHRINK_SHARE));
@@ -247,7 +250,7 @@ function isOutage(error: unknown): boolean {
   return hasCode(error, "unavailable");
 }
 
-/** Caps the backoff at the time a task can wait for its next request. */
+/** Returns the backoff delay, capped at `resendAfterMs`, the longest a task can wait for its next request. */
 function pauseMs(failures: number, resendAfterMs: number): number {
   return failures === 0 ? 0 : Math.min(backOffMs(failures + 1), resendAfterMs);
 }

@@ -212,7 +212,10 @@ export class LeaseState {
     this.#terms = { ...this.#terms, mode, weight, fences: [fence] };
   }
 
-  /** Called before each access, since timers fire late after a process was frozen. */
+  /**
+   * Marks the lease as lost if its deadline has passed. Called before each access, since timers fire late after a
+   * process was frozen.
+   */
   expireIfDue(): void {
     if (this.#end || this.leftMs() > 0) return;
     this.lose(this.maxHold?.isReached ? "max-hold" : "expired");

@@ -3,8 +3,8 @@ import { type Clock, elapsedMs, type Instant, instant } from "../clock.ts";
 import type { LeaseState } from "./lease-state.ts";
 
 /**
- * A block that exits this soon after the abort is assumed to have noticed it. Some APIs, such as browser `fetch`, don't
- * read the signal's properties.
+ * An `await using` block that exits this soon after the abort is assumed to have noticed it. Some APIs, such as browser
+ * `fetch`, react to an abort without reading the signal's properties.
  */
 const REACTION_MS = 50;
 

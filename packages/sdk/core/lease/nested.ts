@@ -56,8 +56,8 @@ function checkCovers(lease: HeldLease, target: Target): void {
 }
 
 /**
- * Only the store knows whether another client uses the same database and namespace. A minimal extension checks this
- * without changing the lease.
+ * Verifies that another client's lease is on the same database and namespace, which only the store can tell. A minimal
+ * extension checks this without changing the lease.
  */
 async function checkSameLock(
   keeper: LeaseKeeper,
