@@ -21,7 +21,8 @@ const MIN_WORK_MS = 5000;
  * @throws the store's error. If the error may be transient, the release is retried in the background.
  */
 export async function release(keeper: LeaseKeeper, lease: LeaseState): Promise<ReleaseOutcome> {
-  // An abort listener may release the lease before the runs following it have been notified of `close()`.
+  // Wait one microtask, because an abort listener may call this before the runs that use the lease's signal
+  // (`followers`) have been notified of `close()`.
   if (lease.isGivenUp) await Promise.resolve();
   if (lease.followers.size > 0) {
     lease.leaveToClose();
@@ -29,8 +30,8 @@ export async function release(keeper: LeaseKeeper, lease: LeaseState): Promise<R
   }
   const { loss } = lease;
   if (loss) {
-    // An expired lease lasts slightly longer on the server. And if one of multiple locks was taken, the rest are still
-    // held.
+    // A lost lease may still need releasing. An expired lease lasts slightly longer on the server, and if one of
+    // multiple locks was taken, the rest are still held.
     if (loss !== "taken" || lease.terms.names.length > 1) void releaseLater(keeper, lease);
     return report(keeper, lease, loss === "taken" ? "lost" : "expired");
   }

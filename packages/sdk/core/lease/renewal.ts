@@ -45,7 +45,7 @@ export class Renewal {
 
   dueInMs(): number {
     if (this.#isRequested || this.#maxHold.isReached) return Number.POSITIVE_INFINITY;
-    // An adopted lease may be about to expire.
+    // Renew an adopted lease immediately, because it may be about to expire.
     if (!this.lease.isConfirmed) return 0;
     return this.lease.leftMs() - this.spanMs * RENEW_AT;
   }

@@ -10,7 +10,10 @@ import type { Scheduler } from "./scheduler.ts";
 const EARLY_SHARE = 1 / 4;
 const RESEND_SHARE = 1 / 4;
 const MIN_RESEND_MS = 500;
-/** Timeout for a request sent while an earlier one is still in flight. Workers allow six connections. */
+/**
+ * Timeout for a request sent while an earlier one is still in flight. It's short because Workers allow only six
+ * connections.
+ */
 const RESENT_BUDGET_MS = 2000;
 
 /**
@@ -117,7 +120,8 @@ export class Renewer {
     });
     for (const [i, { renewal }] of tasks.entries()) {
       const answer = answers[i] as TimedExtendAnswer;
-      // A single lease may have caused the whole batch to be rejected. The retry determines each outcome.
+      // Don't apply a rejected batch's result, because a single lease may have caused the rejection. The retry
+      // determines each lease's outcome.
       if (tasks.length > 1 && isRefusal(answer.error)) continue;
       renewal.inContext(() => this.#apply(renewal, answer, extensions[i]?.ttlMs ?? 0));
     }
@@ -126,8 +130,8 @@ export class Renewer {
 
   #apply(renewal: Renewal, answer: TimedExtendAnswer, ttlMs: number): void {
     applyExtension(this.#context.emit, renewal.lease, answer);
-    // A lease the store no longer has stays open locally while its release is in flight. Renewing it again is
-    // pointless.
+    // Schedule the next renewal only if this one succeeded. A lease that the store no longer has stays open locally
+    // while its release is in flight, but renewing it again is pointless.
     if (answer.remainingMs > 0) renewal.renewed(ttlMs);
   }
 }

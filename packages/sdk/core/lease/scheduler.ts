@@ -11,8 +11,8 @@ export interface Scheduler {
 }
 
 /**
- * Sends a client's renewals or cleanups. Each slot gets its own lane, because slots may be on different servers and an
- * unresponsive server must not delay the others.
+ * Sends a client's renewals or cleanups. Each cluster slot gets its own `Lane`, because slots may be on different
+ * servers and an unresponsive server must not delay the others.
  *
  * A single-task request runs in that task's context. Everything else runs in `shared`.
  */

@@ -34,7 +34,7 @@ export async function unanswered(_: unknown, ...rest: unknown[]): Promise<never>
 
 let clock = countingClock();
 
-/** Counts only the latest bench's timers. Others may belong to an earlier test file in this process. */
+/** Counts the latest bench's pending timers. A global count could include an earlier test file's timers. */
 export const pendingTimers = (): number => clock.pending;
 
 export function leaseBench(): LeaseBench {

@@ -2,7 +2,7 @@
 --
 -- KEYS   five keys per attempt (lib/lock.lua), then each attempt's cancellation key (lib/attempts.lua)
 -- ARGV   three per attempt: kind, capacity, queue entry (lib/waiter.lua). Kind and capacity are empty
---        if the attempt can only have a lease (it isn't queued and has no acquire in flight)
+--        if the attempt isn't queued and has no acquire in flight, so at most a lease needs releasing
 -- reply  1 | {"newer", index}: the script stopped at this attempt and canceled only the earlier ones
 --
 -- Atomic because an acquire must not run between the check and the cancellation.

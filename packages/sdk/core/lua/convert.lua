@@ -3,7 +3,11 @@
 -- reading.
 --
 -- KEYS   the lock's five keys (lib/lock.lua)
--- ARGV   1 attempt  2 owner  3 the lease's current fencing token  4 new mode  5 new weight
+-- ARGV   1 attempt
+--        2 owner
+--        3 the lease's current fencing token
+--        4 new mode
+--        5 new weight
 -- reply  {"converted", fence, remaining ms} | {"refused"} | {"lost"}
 --        {"kind", kind, capacity, 1} | {"newer", 1}
 --

@@ -1,10 +1,17 @@
 -- Reads, writes, or deletes a key, unless it's already been read or written with a higher fencing token.
 --
--- KEYS   1 the key  2 its fence record
--- ARGV   1 fence  2 writer  3 the writer's sequence number  4 TTL of the fence record in ms
---        5 "get" | "set" | "delete"  6 value  7 TTL of the value in ms; 0 for none
+-- KEYS   1 the key
+--        2 its fence record
+-- ARGV   1 fence
+--        2 writer
+--        3 the writer's sequence number
+--        4 TTL of the fence record in ms
+--        5 "get" | "set" | "delete"
+--        6 value
+--        7 TTL of the value in ms; 0 for none
 -- reply  the key's highest fencing token; the write succeeded if this equals the given token
---        {"found", value or nil, its measure (lib/text.lua)} | {"kind"}
+--        {"found", value or nil, its measure (lib/text.lua)}: a successful "get"
+--        {"kind"}: the fence record is malformed
 --
 -- The fence record, "fence writer:number ...", lists the writers using this token, newest first, each with
 -- its latest sequence number. This detects retries, so they can't undo a later write by the same writer.

@@ -1,7 +1,11 @@
 -- Counts down or reads a latch. At zero, the latch opens once and stays open until its record is gone.
 --
--- KEYS   1 the record; the name's other keys are unused
--- ARGV   1 count  2 TTL in ms; 0 to leave unchanged  3 attempt; "" to read  4 decrement  5 channel
+-- KEYS   1 the latch's record; the rest are unused
+-- ARGV   1 count
+--        2 TTL in ms; 0 to leave unchanged
+--        3 attempt; "" to read
+--        4 decrement
+--        5 channel
 -- reply  the remaining count, or 0 if open; a retried attempt gets its original reply
 --        {"kind", kind, capacity}
 --
@@ -22,7 +26,7 @@ local attempt_field = '+' .. attempt
 local NOT_A_LATCH = { 'kind', '', 0 }
 local NEW_LATCH = { is_new = true, count = count, left = count, ttl_ms = 0 }
 
--- Handles a key that isn't a hash.
+-- Like read_latch, for a key that isn't a hash.
 local function read_other_type()
   local text = redis.pcall('GET', key)
   if type(text) ~= 'string' then return nil, NOT_A_LATCH end
@@ -44,7 +48,8 @@ local function read_latch()
     if first_reply then latch.first_reply = tonumber(first_reply) end
     return latch
   end
-  -- Any other hash isn't ours, unless an interrupted script just created it.
+  -- The latch's fields are missing. If the hash exists, it isn't a latch, unless an interrupted script just
+  -- created it.
   if redis.call('EXISTS', key) == 1 and not NewKey.has_placeholder(key) then return nil, NOT_A_LATCH end
   return NEW_LATCH
 end

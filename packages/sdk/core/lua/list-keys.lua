@@ -1,7 +1,9 @@
 -- Lists a page of keys, for stores that can only run scripts.
 --
 -- KEYS   none; the script scans for them
--- ARGV   1 cursor  2 pattern  3 how many keys to scan
+-- ARGV   1 cursor
+--        2 pattern
+--        3 how many keys to scan
 -- reply  {next cursor, key, ...}
 --@plain
 local cursor, pattern, count = ARGV[1], ARGV[2], ARGV[3]

@@ -2,7 +2,10 @@
 -- keys that aren't locks or were written by a newer version.
 --
 -- KEYS   five keys per lock (lib/lock.lua); none to scan for locks
--- ARGV   for a scan: 1 cursor  2 pattern  3 approximate number of locks to find
+-- ARGV   only for a scan:
+--        1 cursor
+--        2 pattern
+--        3 approximate number of locks to find
 -- reply  {next cursor, now, rows}
 --
 --        rows  {key, kind, capacity, used, holders, waiters, fence, then for the first lease to expire:
@@ -23,7 +26,8 @@ local rows, row_count, seen_keys = {}, 0, {}
 
 local function read_lock(key)
   local text = redis.pcall('GET', key)
-  -- Other errors must reach the client, because the server may forbid keys that aren't in KEYS.
+  -- WRONGTYPE only means the key isn't a lock. Any other error must reach the client, because the server may
+  -- forbid keys that aren't in KEYS.
   if type(text) == 'table' and not string.find(text.err, 'WRONGTYPE', 1, true) then error(text.err) end
   if type(text) ~= 'string' then return nil end
   local keys = { record = key, holders = key .. ':holders', expiries = key .. ':expiries' }

@@ -2,7 +2,8 @@
 -- time or after recovery.
 --
 -- KEYS   1 the membership (lib/membership.lua)
--- ARGV   1 epoch to use if recovery starts  2 recovery duration in ms
+-- ARGV   1 epoch to use if recovery starts
+--        2 recovery duration in ms
 --        3 "lossy" or "durable": whether a restart can lose data
 --        4 epoch to admit; "" to initialize the quorum regardless of epoch; omit to only read
 --        5 minimum token: at least as high as any token the server may have lost

@@ -2,7 +2,9 @@
 -- Existing leases are kept. After a decrease, new callers wait until enough permits are released.
 --
 -- KEYS   the lock's five keys (lib/lock.lua)
--- ARGV   1 kind  2 capacity  3 call ID, so that a retry doesn't undo a later call
+-- ARGV   1 kind
+--        2 capacity
+--        3 call ID, so that a retry doesn't undo a later call
 -- reply  the capacity | {"kind", kind, capacity, 1} | {"newer", 1}
 --
 -- Atomic because it also grants the lock to waiters that now fit.

@@ -4,7 +4,8 @@
 -- KEYS   five keys per lock (lib/lock.lua); the attempt's and the try's cancellation keys
 --        (lib/attempts.lua); last, the membership (lib/membership.lua)
 -- ARGV   1 queue entry (lib/waiter.lua), the same for all locks, with the try's owner (lib/tries.lua)
---        2 epoch to use if recovery starts  3 recovery duration in ms
+--        2 epoch to use if recovery starts
+--        3 recovery duration in ms
 --        4 "lossy" or "durable": whether a restart can lose data
 --        5 the client's proposed fencing token
 -- reply  {epoch, "granted", remaining ms, owner, now, each lock's fence ...}
@@ -116,7 +117,7 @@ for i = 1, Lock.count() do
   -- An unused name must not become a mutex unless it's acquired.
   if not lock.was_unused then Commit.run(lock) end
   if has_ended(lock) then return { member.epoch, 'ended' } end
-  -- An earlier try failed, but its withdrawal hasn't reached this server.
+  -- Remove any vote left by an earlier try that failed, whose withdrawal hasn't reached this server.
   local earlier_try = find_other_try(lock)
   if earlier_try then Holders.remove(lock, earlier_try) end
   locks[i] = lock

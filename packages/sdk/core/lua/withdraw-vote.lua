@@ -1,12 +1,13 @@
 -- Withdraws this server's vote and blocks any late request for it.
 --
--- KEYS   five keys per lock (lib/lock.lua), then cancellation keys (lib/attempts.lua): the attempt's for
---        "final"; the try's and its mark's (lib/tries.lua) for "try"
+-- KEYS   five keys per lock (lib/lock.lua), then cancellation keys (lib/attempts.lua):
+--          for "final", the attempt's key
+--          for "try", the keys of the try and of its mark (lib/tries.lua)
 -- ARGV   1 attempt
 --        2 "try": end only this try | "final": end the attempt and all its tries
 --        3 the try's owner (lib/tries.lua); for "final", this can also be the attempt's owner
 -- reply  for each lock
---          1: the try had the vote until now, or until an earlier execution with "final"
+--          1: the try had the vote, or an earlier execution with "final" already withdrew it
 --          0: it didn't have the vote
 --         -1: a newer version wrote the record
 --

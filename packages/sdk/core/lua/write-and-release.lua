@@ -26,7 +26,8 @@ local read_digest, change, value, ttl_ms = ARGV[4], ARGV[5], ARGV[6], tonumber(A
 
 local current_text = WriteOnce.read(key)
 
--- Handles a key that MGET reported as missing. Returns false if it actually exists with another type.
+-- Writes a key that MGET reported as missing. Returns true, or false if the key actually exists with another
+-- type.
 local function create()
   if change == 'delete' then return redis.call('EXISTS', key) == 0 end
   if ttl_ms > 0 then return redis.call('SET', key, value, 'NX', 'PX', Form.digits(ttl_ms)) ~= false end
@@ -57,7 +58,8 @@ local function write_if_unchanged(begin, was_stopped)
     begin()
     if write() then return 'written' end
   end
-  -- Finding the new value proves nothing by itself: two clients incrementing a counter write the same value.
+  -- Unless an earlier execution was interrupted, this is a conflict even if the key holds the new value: two
+  -- clients incrementing a counter write the same value.
   if not was_stopped then return 'conflict' end
   if is_new_value() then return 'written' end
   return 'uncertain'

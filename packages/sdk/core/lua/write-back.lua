@@ -2,7 +2,9 @@
 -- these locks will be higher.
 --
 -- KEYS   five keys per lock (lib/lock.lua); last, the membership (lib/membership.lua)
--- ARGV   1 attempt  2 the try's owner  3 "lossy" or "durable": whether a restart can lose data
+-- ARGV   1 attempt
+--        2 the try's owner
+--        3 "lossy" or "durable": whether a restart can lose data
 --        then each lock's fence
 -- reply  1: done
 --        0: nothing changed. The try lost the vote, a record has a higher token, or the server may have

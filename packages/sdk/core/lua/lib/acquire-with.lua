@@ -9,13 +9,15 @@ local Notifications = require('locks.notifications')
 
 local AcquireWith = {}
 
--- `on_grant` receives the fencing token. Returns nil if the fast path doesn't apply.
+-- Tries the fast path, and calls `on_grant` with the fencing token. Returns the reply, or nil if the fast
+-- path doesn't apply.
 function AcquireWith.fast(on_grant)
   local granted = FastPath.acquire(unpack(ARGV, 1, 5))
   return granted and { granted, on_grant(granted[2]) }
 end
 
--- If the lock isn't acquired, the result comes from `on_busy`, or is {} if that's omitted.
+-- Like AcquireWith.fast, for the general path. If the lock isn't acquired, the work's result comes from
+-- `on_busy`, or is {} if that's omitted.
 function AcquireWith.general(on_grant, on_busy)
   local reply, refusal = Acquire.run(unpack(ARGV, 1, 5))
   if refusal then return refusal end

@@ -55,7 +55,8 @@ local function had_lease(record, attempt)
   return Recent.has(record.released, attempt) or Recent.has(record.broken, attempt)
 end
 
--- Only for the attempt that sent this request.
+-- Whether the attempt had a lease or was canceled. Only call this for the attempt that sent the request,
+-- whose cancellation key is in KEYS.
 function Attempts.has_ended(lock, attempt)
   return had_lease(lock.record, attempt) or Attempts.is_cancelled(lock, attempt)
 end
@@ -68,8 +69,9 @@ local function is_cancelled_waiter(lock, attempt)
   return Legacy.is_cancelled(lock, attempt)
 end
 
--- Works for any waiter. Canceling removes the waiter, so this only catches entries left by an interrupted
--- script or by a second process with the same attempt ID. Any entry it misses gets a reservation.
+-- Like Attempts.has_ended, but works for any waiter. Canceling removes a waiter from the queue, so this only
+-- catches entries left by an interrupted script or by a second process with the same attempt ID. Any entry
+-- it misses gets a reservation.
 function Attempts.has_waiter_ended(lock, waiter)
   if Lock.is_caller(lock, waiter) then return Attempts.has_ended(lock, waiter.attempt) end
   return had_lease(lock.record, waiter.attempt) or is_cancelled_waiter(lock, waiter.attempt)

@@ -42,7 +42,7 @@ end
 function Batch.run(commands)
   local replies = {}
   for i, words in ipairs(commands) do
-    -- Raising an error would leave the client unsure what happened to its lease.
+    -- Use pcall, because raising an error would leave the client unsure what happened to its lease.
     local reply = redis.pcall(unpack(words))
     if type(reply) == 'table' and reply.err then return { 'failed', i, reply.err } end
     if type(reply) == 'table' and reply.ok then reply = reply.ok end

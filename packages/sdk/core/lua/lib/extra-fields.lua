@@ -46,7 +46,8 @@ function ExtraFields.encode(record)
   return text .. '\trenewed' .. renewals
 end
 
--- For Record.decode_uncontended. Returns false unless `text` contains only the holder's renewal time.
+-- Reads the renewal time for Record.decode_uncontended. Returns true only if `text` contains the holder's
+-- renewal time and nothing else.
 function ExtraFields.decode_uncontended(mutex, text)
   local fence, time = string.match(text, '^\trenewed (%d+):(%d+)$')
   mutex.renewed_at = time

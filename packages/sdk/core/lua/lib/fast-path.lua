@@ -71,7 +71,7 @@ function FastPath.extend(mutex, ttl_ms)
   return expires_at - Clock.now()
 end
 
--- Step 1 of write-once.lua.
+-- Records that the holder has started writing (step 1 of write-once.lua).
 function FastPath.begin_write(mutex)
   mutex.is_writing = true
   save(mutex, 'KEEPTTL')

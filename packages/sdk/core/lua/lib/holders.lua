@@ -55,7 +55,8 @@ function Holders.has_room(record, waiter)
   return Holders.used_weight(record) + waiter.weight <= Holders.capacity_for(record, waiter)
 end
 
--- Higher than the latest token and at least the current time, so tokens keep increasing after data loss.
+-- Returns a token that's higher than the latest one and at least the current time, so tokens keep increasing
+-- after data loss.
 function Holders.next_fence(record)
   return math.max(record.fence + 1, Clock.micros())
 end

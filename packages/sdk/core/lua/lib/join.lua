@@ -62,8 +62,8 @@ function Join.queue(lock, waiter)
   end
   if record.first.entry == waiter.entry then return 1 end
 
-  -- Queue.add ensures the set has a TTL even if it adds nothing, so the other ZADDs in this file don't have
-  -- to.
+  -- Queue.add ensures the set has a TTL even if it adds nothing, so this file's direct ZADD calls don't need
+  -- to set one.
   local is_added = Queue.add(lock, 'NX', Form.digits(new_ticket), waiter.entry) == 1
   if is_added then return count_as_last(record, new_ticket) end
   local score = Queue.score(lock, waiter)

@@ -34,8 +34,8 @@ function Legacy.encode_cancelled(record, stored)
   end
 end
 
--- Every version searches the set, so this version also uses it when an attempt's key isn't in KEYS
--- (tries.lua).
+-- Adds the attempt to the legacy set of canceled attempts. Every version searches that set, so this version
+-- also uses it when an attempt's cancellation key isn't in KEYS (tries.lua).
 function Legacy.cancel(lock, attempt, ttl_ms)
   local key = lock.keys.cancelled
   lock.record.has_cancelled_set = true

@@ -9,11 +9,12 @@ local Lifetimes = {}
 local MEMORY_MS = 60000
 -- Minimum TTL for a lock with waiters, measured from the record's latest change.
 local QUEUE_MS = 120000
--- Extra TTL for the other keys, so it only needs refreshing about once a minute.
+-- Extra TTL for the queue and overflow keys, so they only need refreshing about once a minute.
 local SLACK_MS = 60000
 
 local function needed_until(record)
-  -- With no record, the next token is the current time, so keep the record until the clock passes its token.
+  -- Keep the record until the clock passes its latest token. Once the record is gone, the next token is just
+  -- the current time.
   local token_time = math.ceil(record.fence / 1000)
   local last_event = math.max(Clock.now(), record.closed_until, token_time)
   for _, holder in ipairs(record.holders) do
@@ -34,9 +35,9 @@ local function other_keys_in_use(lock)
   return keys
 end
 
--- Extends the other keys' TTL as needed and returns it. `needed_until` ignores overflow holders, but they're
--- still covered: each was once in the record, and `keys_until` never decreases while any of these keys is in
--- use.
+-- Extends the TTL of the queue and overflow keys as needed, and returns it. `needed_until` ignores overflow
+-- holders, but they're still covered: each was once in the record, and `keys_until` never decreases while
+-- any of these keys is in use.
 function Lifetimes.renew_other_keys(lock)
   local record = lock.record
   local needed = needed_until(record)

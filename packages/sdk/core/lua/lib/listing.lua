@@ -24,7 +24,7 @@ function Listing.holders(lock, count)
   return holders
 end
 
--- Replies flatten their rows into a single list.
+-- Appends each of the row's values, because replies flatten their rows into a single list.
 function Listing.append(list, row)
   for _, value in ipairs(row) do
     table.insert(list, value)

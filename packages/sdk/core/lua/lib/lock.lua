@@ -12,8 +12,8 @@ local Lock = {}
 
 local KEYS_PER_NAME = 5
 
--- Other keys, such as the caller's cancellation keys (attempts.lua), may follow the lock keys. Each lock's
--- group of keys is recognized by its last key.
+-- Counts the locks in KEYS. Each lock's five keys are recognized by the last one's suffix, because unrelated
+-- keys, such as the caller's cancellation keys (attempts.lua), may follow them.
 local function count_names()
   local count = 0
   for first = 1, #KEYS, KEYS_PER_NAME do
@@ -126,7 +126,7 @@ function Lock.peek()
   return peeked
 end
 
--- Call after the fast path saves the record, or a script reads it with another command.
+-- Updates the cached record. Call after the fast path saves it, or a script reads it without Lock.peek.
 function Lock.replace_peeked(text)
   peeked = text
 end

@@ -53,7 +53,8 @@ function Membership.read()
   return member, member == nil
 end
 
--- `restarts` is "durable" if restarts don't lose writes, and so don't need detecting.
+-- Returns the server's run_id, or UNKNOWN_RUN if it's unavailable. Skips the lookup if `restarts` is
+-- "durable", because restarts that lose no writes don't need detecting.
 local function read_run_id(restarts)
   if restarts == 'durable' then return UNKNOWN_RUN end
   local info = redis.pcall('INFO', 'server')

@@ -14,7 +14,8 @@ local HASH_PLACEHOLDER = '-'
 local SET_DUMP = '\003\001\021' .. SET_PLACEHOLDER .. '\001\048\006\000\160\154\185\101\068\161\184\213'
 local HASH_DUMP = '\004\001\001' .. HASH_PLACEHOLDER .. '\000\006\000\187\107\222\254\155\209\022\073'
 
--- Returns false if the key exists or the server rejects RESTORE. The TTL is then set after the write.
+-- Creates the key with its TTL and returns true. Returns false if the key exists or the server rejects
+-- RESTORE, in which case the caller sets the TTL after writing.
 local function restore(key, ttl_ms, dump)
   return Reply.is_ok(redis.pcall('RESTORE', key, Form.digits(ttl_ms), dump))
 end

@@ -16,7 +16,8 @@ local OPENING_MS = 500
 
 local is_muted = false
 
--- Returns false if the channel has no subscriber. If PUBLISH is rejected, assumes there is one.
+-- Publishes the message and returns whether the channel has a subscriber. Returns true if the server rejects
+-- PUBLISH.
 function Notifications.publish(channel, message)
   local subscribers = redis.pcall('PUBLISH', channel, message)
   if type(subscribers) == 'number' then return subscribers > 0 end

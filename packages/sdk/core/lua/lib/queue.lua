@@ -79,7 +79,7 @@ function Queue.read_last(lock, count)
   return waiters
 end
 
--- `waiter` is nil if the queue is now empty.
+-- Makes `waiter` the first waiter. Pass nil if the queue is now empty.
 function Queue.set_first(record, waiter)
   record.first = waiter
   if not waiter then
