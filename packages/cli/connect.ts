@@ -125,7 +125,7 @@ export function namedDatabase(env: Environment): { rest?: [string, string]; redi
       `${rest.names.url} must begin with https://. Put an address for TCP into HOLDFAST_REDIS_URL.`,
     );
   if (!rest) return redis ? { redis } : {};
-  // The short-named variables aren't validated until now, when we know they're meant for Holdfast.
+  // Validate here, because `UPSTASH_REDIS_URL` and similar variables aren't checked until they're chosen for Holdfast.
   return { rest: [checkConnection(rest.names.url, rest.url), checkConnection(rest.names.token, rest.token)] };
 }
 

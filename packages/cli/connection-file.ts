@@ -40,7 +40,10 @@ export function readConnectionFile(file: string): Record<string, string> {
   return variables;
 }
 
-/** dotenv skips names with non-ASCII letters, which a database prefix may contain, so substitute placeholders. */
+/**
+ * Parses variables with dotenv. It skips names with non-ASCII letters, which a database prefix may contain, so those
+ * names are replaced with placeholders during parsing.
+ */
 function parseVariables(text: string): Record<string, string> {
   const names = new Map<string, string>();
   const escaped = text.replace(ASSIGNED_NAMES, (_, start: string, name: string) => {
@@ -63,7 +66,9 @@ function findSetting(line: string): string | undefined {
     .find((name) => isHoldfastVariable(name) || isDedicatedDatabaseVariable(name));
 }
 
-/** The parser skips invalid lines, and an unclosed quote swallows the lines after it. */
+/**
+ * Whether the line's setting was parsed. The parser skips invalid lines, and an unclosed quote swallows later lines.
+ */
 function isUnderstood(line: string, name: string, variables: Record<string, string>): boolean {
   const alone = parseVariables(line)[name];
   return alone !== undefined && !/^["'`]/.test(alone) && variables[name] !== undefined;

@@ -7,7 +7,10 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 
 /** The connection settings that only the CLI reads. */
 const CLI_CONNECTION = ["HOLDFAST_URL", "HOLDFAST_API_KEY", "HOLDFAST_REDIS_URL"];
-/** Other database variables may belong to something else, so they're only validated once they're chosen. */
+/**
+ * Validated whenever they're set. Database variables not listed here may be meant for something else, so they're only
+ * validated if Holdfast uses them.
+ */
 const ALWAYS_VALIDATED = [...CLI_CONNECTION, UPSTASH_VARIABLES.url, UPSTASH_VARIABLES.token];
 
 /**

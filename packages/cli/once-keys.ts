@@ -23,7 +23,10 @@ export interface OnceKeys {
   inspect(keys: readonly string[], options?: { withResult: boolean }): Promise<ExplainedKey[]>;
   /** Clears a key, optionally only the attempt with this fencing token. The lock service records the reason. */
   forget(key: string, reason: string, fence: number | undefined): Promise<Forgetting>;
-  /** Whether the API key can read this lock or its `once` key. Simply trying would add a denial to the audit log. */
+  /**
+   * Whether the API key can read this lock or its `once` key. Check first, because a denied read is recorded in the
+   * audit log.
+   */
   mayRead(name: string): Promise<boolean>;
 }
 

@@ -69,7 +69,10 @@ function wantedManifest(): Manifest {
   };
 }
 
-/** The template can't list holdfast as a dependency, because only the user knows where it was installed from. */
+/**
+ * Parses the user's package.json, which must already list holdfast. The template can't add that dependency, because
+ * only the user knows where it was installed from.
+ */
 function parseManifest(text = "{}"): Manifest {
   let manifest: Manifest | null;
   try {

@@ -36,8 +36,9 @@ export function withInheritedSettings({ words, shell }: ChildCommand): readonly 
 }
 
 /**
- * A crontab with `SHELL=/bin/bash` expects bash syntax: dash would run `job &>> log` in the background and report
- * success. Other values are ignored, because a login shell such as fish or nologin can't run commands written for sh.
+ * Returns `$SHELL` if it's bash, or else /bin/sh. A crontab with `SHELL=/bin/bash` expects bash syntax: dash would run
+ * `job &>> log` in the background and report success. Any other `$SHELL` is ignored, because a login shell such as fish
+ * or nologin can't run commands written for sh.
  */
 function chooseShell(): readonly string[] {
   const { SHELL = "" } = process.env;

@@ -32,7 +32,7 @@ function listOpen<T>(
 
 function onLinux(): number[] {
   const found = listOpen("/proc/self/fd", (descriptor) => readlinkSync(`/proc/self/fd/${descriptor}`));
-  // Node first opens an event queue, which gets the lowest free number.
+  // Node's first descriptor is an event queue, which gets the lowest free number, so all lower ones are inherited.
   const first = found.find(({ target }) => target.startsWith("anon_inode:"))?.descriptor ?? 0;
   return found
     .filter(({ descriptor, target }) => {
@@ -45,8 +45,8 @@ function onLinux(): number[] {
 }
 
 /**
- * Outside Linux, pipes and event queues look the same, so only files are passed on. `bigint` avoids a Node 20 bug: it
- * keeps the result of a regular `fstat`, and if that was a pipe, `import` stops following symlinks.
+ * Outside Linux, pipes and event queues look the same, so only files are passed on. `bigint` avoids a Node 20 bug:
+ * after a non-bigint `fstat` of a pipe, Node keeps the result and `import` stops following symlinks.
  */
 function elsewhere(): number[] {
   const isFile = (descriptor: number) => fstatSync(descriptor, { bigint: true }).isFile();

@@ -35,15 +35,19 @@ function findIgnored(): readonly NodeJS.Signals[] {
   const isInteractive = JOB_CONTROL.every(ignores);
   return SIGNALS.filter((signal) => {
     if (signal === "SIGHUP" && isNohup()) return true;
-    // Other programs ignore some signals only for themselves, such as Ctrl-C while they wait for a command.
+    // Except for SIGHUP, only inherit from a shell. Programs that aren't shells ignore some signals only for
+    // themselves, such as Ctrl-C while they wait for a command.
     if (!ignores(signal) || !(shell || signal === "SIGHUP")) return false;
-    // bash and zsh always ignore SIGQUIT themselves. Users ignore it only together with SIGINT.
+    // bash and zsh always ignore SIGQUIT themselves, so assume the user asked for it only if SIGINT is ignored too.
     if (signal === "SIGQUIT") return !isInteractive && ignores("SIGINT");
     return !(isInteractive && signal === "SIGTERM");
   });
 }
 
-/** Most shells set `_` to the program they started. In a terminal, GNU nohup makes stdin unreadable. */
+/**
+ * Detects `nohup` from `$_`, which most shells set to the program they started, or from a write-only stdin, which GNU
+ * nohup sets up in a terminal.
+ */
 function isNohup(): boolean {
   if (/(^|[/*])nohup$/.test(process.env._ ?? "")) return true;
   try {

@@ -30,7 +30,7 @@ export interface Signals extends Disposable {
   takeOver(handler: (signal: NodeJS.Signals, asksToEnd: boolean) => void): Disposable;
 }
 
-/** A second termination signal exits the process immediately. */
+/** Listens for signals. Unless a handler has taken over, the first aborts `waiting` and a second exits immediately. */
 export function listenToSignals(): Signals {
   const wait = new AbortController();
   const endWait = (signal: NodeJS.Signals) => {

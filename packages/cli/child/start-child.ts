@@ -26,8 +26,8 @@ export interface Child {
 const inherited = inheritedDescriptors();
 
 /**
- * In a terminal, the command must stay in the foreground group, or it could not read input. Otherwise it gets its own
- * group, so that signals also reach the processes it starts.
+ * Whether any standard stream is a terminal. If so, the command must stay in the foreground process group to read
+ * input. Otherwise it gets its own group, so that signals also reach the processes it starts.
  */
 export function atTerminal(): boolean {
   return [0, 1, 2].some((descriptor) => isatty(descriptor));

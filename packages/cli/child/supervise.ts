@@ -42,7 +42,7 @@ export async function supervise(
   signals: Signals,
   lost: string,
 ): Promise<Ended> {
-  // A legacy lock service grants a waiter a short lease, until its first renewal.
+  // Extend a short lease now. A legacy lock service grants a waiter only a short lease until its first renewal.
   if (held.lease.remainingMs() <= 2 * graceMs) await held.lease.extend();
   signals.waiting.throwIfAborted();
   const guard = startGuard(graceMs, command.env);
@@ -82,7 +82,8 @@ function forwardSignals(child: Child, signals: Signals, graceMs: number) {
   });
   return {
     get endRequested() {
-      // Interactive programs keep running after Ctrl-C, so a much later exit is unrelated.
+      // Count Ctrl-C only if it was recent. Interactive programs keep running after it, so a much later exit is
+      // unrelated.
       return endRequested || performance.now() - keyPressedAt < graceMs;
     },
     [Symbol.dispose]: () => handling[Symbol.dispose](),

@@ -65,7 +65,7 @@ function showRequest(once: OnceKeys, keys: readonly string[], options: InspectOp
 }
 
 async function showName({ locks, once }: Connection, name: string, options: InspectOptions): Promise<void> {
-  // An API key restricted to `once` keys can't read a regular lock with the same name.
+  // An API key restricted to `once` keys can't read the regular lock with this name, so show the `once` key's lock.
   const ownLock = taskLock({ once: name });
   const isOnlyKey = canBeKey(name) && !(await once.mayRead(name)) && (await once.mayRead(ownLock));
   let hasWarned = false;

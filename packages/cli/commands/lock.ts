@@ -121,7 +121,10 @@ async function lock(name: string, options: LockOptions, given: Given): Promise<n
 /** Under the 10-second `docker stop` timeout, so the lock is released before we're killed. */
 const MAX_GRACE_MS = 8000;
 
-/** SIGKILL must come before the lease expires, and one late renewal must not stop the command. */
+/**
+ * Returns the time between SIGTERM and SIGKILL. It's limited to half the TTL, because SIGKILL must come before the
+ * lease expires, and one late renewal must not stop the command.
+ */
 export function chooseGraceMs({ ttlMs, graceMs }: HoldOptions): number {
   if (graceMs !== undefined && graceMs > ttlMs / 2)
     throw usage(
@@ -170,7 +173,7 @@ async function takeLock(
     return await takeWithin(0).catch((busy) => {
       if (!(busy instanceof LockTimeoutError)) throw busy;
       return takeWithin(waitMs).catch((error) => {
-        // The wait was too short for a second response, so report the first: the lock is held.
+        // If the wait ended before the store responded, report the first attempt's error: the lock is held.
         throw (error as Partial<HoldfastError>).code === "unavailable" ? busy : error;
       });
     });

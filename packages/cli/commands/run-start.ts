@@ -39,19 +39,26 @@ export function describeStart(flags: Flags): Start {
   return { options, origin: { isZoneAssumed: flags.timeZone === undefined, mayBeLate: isGitHubSchedule() } };
 }
 
-/** Manual and push-triggered runs are never late, so the step must fail if their work is skipped. */
+/**
+ * Whether this is a scheduled GitHub Actions run, which may start late. Manual and push-triggered runs are never late,
+ * so the step must fail if their work is skipped.
+ */
 function isGitHubSchedule(): boolean {
   return isOnGitHub() && (process.env.GITHUB_EVENT_NAME || "schedule") === "schedule";
 }
 
-/** A dry run and a real run may start within the same minute. On GitHub, the workflow run ID distinguishes them. */
+/**
+ * Names a manual run's occurrence. On GitHub, it uses the workflow run ID rather than the time, because a dry run and a
+ * real run may start within the same minute.
+ */
 function nameStartByHand(): string {
   const id = process.env.GITHUB_RUN_ID;
   return id ? `by hand, run ${id}` : occurrenceByHand(Date.now());
 }
 
 /**
- * Always reports the time zone in a terminal, but in a crontab only with --verbose. `holdfast history` also shows it.
+ * Returns the machine's time zone if the schedule needs one, and prints it in a terminal or with --verbose. `holdfast
+ * history` also shows it.
  */
 function assumeZone(expression: string | undefined, { dialect, verbose }: Flags): string | undefined {
   const zone = expression === undefined ? undefined : machineZone(expression, dialect);

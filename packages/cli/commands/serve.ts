@@ -55,8 +55,8 @@ async function serve({ connection, namespace, ...options }: ServeOptions, end: A
   // The service's own gateway is on this machine.
   useProxy(env, true);
   const listening = { host: options.host, port: options.port ?? portIn(env) };
-  // Legacy: builds up to 4bda6a2b use the memory store even with this variable set. Using the database without an API
-  // key would fail at startup.
+  // Legacy: without an API key, ignore `UPSTASH_REDIS_URL` and use the memory store, as builds up to 4bda6a2b did.
+  // Using that database without a key would fail at startup.
   const { rest, redis } = namedDatabase(env.HOLDFAST_API_KEY ? env : { ...env, UPSTASH_REDIS_URL: "" });
   const inMemory = !rest && !redis;
   if (redis) checkRedisUrl(redis);

@@ -53,7 +53,7 @@ export function jobsText(jobs: readonly JobStatus[]): string {
   if (jobs.length === 0) return "No jobs.";
   const rows = jobs.map(({ job, state, latest, lastSucceededAt, nextAt, overdue, schedule, timeZone }) => [
     job,
-    // "OVERDUE" blames the scheduler, which isn't at fault if a run failed.
+    // Show a failed or abandoned state even if the job is overdue, because "OVERDUE" would wrongly blame the scheduler.
     overdue && state !== "failed" && state !== "abandoned" ? "OVERDUE" : (state ?? "-"),
     latest?.occurrence ?? "-",
     lastSucceededAt?.toISOString() ?? "-",

@@ -15,7 +15,7 @@ export function keyJson({
   const [startedAt, endedAt, keptUntil] = [times.startedAt, times.endedAt, times.keptUntil].map((ms) =>
     ms === null ? null : moment(ms),
   );
-  // Scripts take `remembered` to mean "won't run again", which also applies to an interrupted request.
+  // Report an interrupted request as `remembered` too, because scripts take that state to mean "won't run again".
   return {
     key,
     state: retryStatus === undefined ? state : "remembered",

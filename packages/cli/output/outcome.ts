@@ -30,7 +30,7 @@ export function outcomeMessages(outcome: Outcome<void>, start: Start): string[] 
   return messages;
 }
 
-/** A run is attributed to cron only if it starts within a minute of its scheduled time, without a terminal. */
+/** Whether the run might be manual: it has a terminal, or didn't start within a minute of its scheduled time. */
 function mayBeByHand(occurrence: string, { startedMs }: Start): boolean {
   const isPunctual = Math.abs(startedMs - Date.parse(occurrence)) < MINUTE_MS;
   return !isPunctual || process.stderr.isTTY === true;

@@ -81,7 +81,8 @@ export function holdLock(
     if (settled) return;
     stop();
     reportLoss(why, cause);
-    // A closing client keeps the lease so the callback can finish.
+    // If the signal aborted but the lease is still valid, the client is closing. Keep the lease so the callback can
+    // finish.
     if (lease.signal.aborted && lease.remainingMs() > 0) return;
     // Stops the renewal, and releases the lease if it still exists.
     lease.release().catch(() => {});
@@ -108,7 +109,8 @@ export function holdLock(
 
 /** Calls the callback as Web IDL specifies: without `this`, and with thrown errors as rejections. */
 export function invoke(callback: (lock: Lock | null) => unknown, lock: Lock | null): Promise<unknown> {
-  // Not async, because the promise would settle later and the manager's next call could overtake the release.
+  // This function isn't `async`, because its promise would then settle later, and the manager's next call could be
+  // queued ahead of the release.
   try {
     return Promise.resolve(callback(lock));
   } catch (error) {

@@ -19,8 +19,9 @@ export interface Settle {
 }
 
 /**
- * The spec's lock task queue. Concurrent requests could be reordered, so each task lasts until its response arrives. A
- * waiting request's task finishes once the store has queued the request.
+ * Creates the spec's lock task queue. Concurrent requests could reach the store out of order, so each task waits for
+ * its response before the next one starts. If a request has to wait for the lock, its task finishes once the store has
+ * queued it.
  */
 export function createQueue() {
   let last: Promise<unknown> = Promise.resolve();

@@ -31,8 +31,8 @@ export const PAYLOADS: readonly Payload[] = [
 ];
 
 /**
- * Reads the placeholder because the documented ACL doesn't allow TYPE. Returns 1 on success, 0 if the restored key is
- * incorrect, or an error message.
+ * Builds a script that restores a dump and verifies it by reading the placeholder, because the documented ACL doesn't
+ * allow TYPE. The script returns 1 on success, 0 if the restored key is incorrect, or an error message.
  */
 const restoreAndRead = (dump: string) => `
 local made = redis.pcall('RESTORE', KEYS[1], '10000', '${dump}')
@@ -43,8 +43,9 @@ return found == ARGV[3] and 1 or 0
 `;
 
 /**
- * A server may stop a script between commands, and only RESTORE creates a hash or sorted set atomically with its TTL.
- * Scripts can work without RESTORE, but they trust the key if it succeeds.
+ * Checks RESTORE, the only command that creates a hash or sorted set atomically with its TTL. That matters because a
+ * server may stop a script between commands. Scripts can work without RESTORE, but if it succeeds, they assume the key
+ * is correct.
  */
 export const lifetimes: Check = {
   id: "lifetimes",

@@ -44,7 +44,10 @@ function judge(context: Context, written: Answer | undefined, waited: Answer | u
   return success(`${count} acknowledged a write; acks can require up to ${count}`, { replicas: count });
 }
 
-/** Some proxies pool connections. That's harmless on Upstash, where WAIT covers writes from all connections. */
+/**
+ * Whether a proxy spreads one pipeline across connections. Always false on Upstash, where pooling is harmless because
+ * WAIT covers writes from all connections.
+ */
 async function usesPool({ database }: Context): Promise<boolean> {
   if (database.host === "Upstash") return false;
   const answers = await database.askPipelined?.(
@@ -54,7 +57,7 @@ async function usesPool({ database }: Context): Promise<boolean> {
   return new Set(ids).size > 1;
 }
 
-/** The odds that this many names miss a cluster node are one in millions. */
+/** With this many lock names, the odds that they all belong to one cluster node are one in millions. */
 const NAMES = 16;
 
 /**

@@ -9,8 +9,9 @@ return type(reply)
 `;
 
 /**
- * Scripts check for a command's success reply when it has only one. But GET and transaction commands can succeed with
- * any string or nil, so an error in either form would look like a value or a missing key.
+ * Checks that `redis.pcall` returns errors as error tables. For a command with only one success reply, scripts just
+ * check for that reply. But GET and transaction commands can succeed with any string or nil, so an error returned as a
+ * string or nil would look like a value or a missing key.
  */
 export const scriptErrors: Check = {
   id: "script-errors",

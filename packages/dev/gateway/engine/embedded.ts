@@ -11,7 +11,7 @@ export class EmbeddedValkey {
 
   /**
    * @param program - See {@link startLocalServer}.
-   * @param onStart - Called after each server starts, when its command count is 1.
+   * @param onStart - Called after each server starts. At that point, the server's statistics show exactly one command.
    */
   constructor(program: string | undefined, onStart: () => void) {
     this.#program = program;

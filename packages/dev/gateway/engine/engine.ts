@@ -122,7 +122,7 @@ export class Engine implements CommandEngine {
       this.ownCalls += greeting(url).length;
       return Connection.open(url, options);
     }
-    // After a crash, connections are refused before the process exit is reported, so retry.
+    // After a crash, `url()` returns the dead server's URL until its exit is reported, so retry refused connections.
     for (let attempt = 1; ; attempt++) {
       const url = await this.#embedded.url();
       try {

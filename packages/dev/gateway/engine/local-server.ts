@@ -52,7 +52,7 @@ const unusable = async (path: string): Promise<string | undefined> => {
     return `${path} has version ${version}, and ${OLDEST_VERSION} or newer is needed`;
   } catch (error) {
     const { stderr, signal, message } = error as Error & { stderr?: string; signal?: string };
-    // Ctrl-C kills every process in the terminal, including this version check.
+    // Ctrl-C also kills this version check, which doesn't mean the executable is unusable.
     if (signal === "SIGINT") return undefined;
     // For instance, a library is missing.
     return `${path} does not run (${stderr?.trim() || message})`;

@@ -45,18 +45,18 @@ export const createApp = (parts: Parts): RequestListener => {
   };
   const serveClient = async (call: Call): Promise<void> => {
     const answer = await routed(call).catch((error: unknown) => {
-      // Drop the connection if the response has started or the gateway is closing. Otherwise, this would look like an
-      // engine error.
+      // Rethrow to drop the connection if the response has started or the gateway is closing. An error response would
+      // make the shutdown look like an engine failure.
       if (closing.aborted || call.outgoing.headersSent) throw error;
       return failure(error);
     });
     if (!answer) return;
-    // Yield so subscribers get a message before its publisher gets the response. The message arrives on another
-    // connection right after the reply.
+    // Yield so subscribers get a message before its publisher gets the HTTP response. The engine sends the message on
+    // the subscriber's connection right after it replies to PUBLISH.
     for (let turns = 2; turns > 0 && faults.streams > 0; turns--) await nextTurn();
     meter.used.bytesOut += Buffer.byteLength(answer.body);
     if (faults.replyMs > 0) await delay(faults.replyMs, undefined, { signal: closing });
-    // With a single engine, any value is correct.
+    // There are no replicas to lag behind, so any sync token works.
     send(call, answer, { "upstash-sync-token": randomUUID() });
   };
   const serveAdmin = async (call: Call): Promise<void> => {

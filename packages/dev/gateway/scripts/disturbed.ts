@@ -56,8 +56,8 @@ export const readOutcome = <R>(
   };
 };
 
-// In Redis, `pcall` converts a failed command's error table to a string, but `xpcall` doesn't. The engine would prefix
-// a string error with "ERR".
+// In Redis, `pcall` converts a failed command's error table to a string, which the engine would then prefix with "ERR".
+// `xpcall` leaves the table intact.
 const prologue = ({ afterCalls, refusesPublish }: Disturbance, server: boolean): string => `
 return (function()
   local engine, globals, catch, xcatch = redis, _G, pcall, xpcall

@@ -56,7 +56,10 @@ export class ScriptDisturber {
     };
   }
 
-  /** Returns the source if the engine has the script. Loads the original so its digest works even after a stop. */
+  /**
+   * Returns the source if the engine has the script. If the client sent the source, loads it without faults first, so
+   * the client can still call it by digest after a "stop-script" fault.
+   */
   async #known(connection: CommandRunner, { args, source }: Prepared): Promise<Argument | undefined> {
     if (source !== undefined) {
       const loaded = await this.#engine.own(connection, ["SCRIPT", "LOAD", source]);

@@ -86,7 +86,8 @@ export function repliesContract({ store, name }: ContractClients): void {
   it.each([
     ["return 0", 0],
     ["return -1", -1],
-    // Some clients misparse the last 48 integers below 2^53. As microsecond timestamps, those fall in 2255.
+    // Avoids the last 48 integers below 2^53, which some clients misparse. As microsecond timestamps, they don't occur
+    // until the year 2255.
     ["return 9007199254740900", 9007199254740900],
     ["return nil", null],
     ["return false", null],

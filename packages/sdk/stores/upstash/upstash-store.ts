@@ -78,7 +78,8 @@ interface Requester extends SyncingRequester {
  */
 function findRequester(redis: UpstashRedis): Requester {
   const { client, subscribe } = (redis ?? {}) as { client?: Partial<Requester>; subscribe?: unknown };
-  // Pipelines and clients before 1.34.5 (which can't abort requests) also have a requester, but no `subscribe`.
+  // Check for `subscribe` to rule out pipelines and clients older than 1.34.5, which also have a requester. Those older
+  // clients can't abort requests.
   if (typeof client?.request !== "function" || typeof subscribe !== "function")
     throw wrongClient(
       "upstashStore needs a client of @upstash/redis 1.34.5 or newer: upstashStore(new Redis({ url, token })). " +
@@ -162,7 +163,7 @@ function describeServer(requester: Requester): Pick<Transport, "host" | "listen"
   const { host, origin, pathname, search, hash, username, password } = url;
   const traits = traitsOf(origin + pathname);
   const token = findToken(requester);
-  // Commands work with such a URL, but a channel can't be appended to it.
+  // Without a token, or if a channel can't be appended to the URL, omit `listen` so that waiters poll.
   if (!token || search || hash || username || password) return { host, traits };
   // On Fastly, `fetch` needs a back end. Other platforms ignore the option.
   const backend = options?.backend && { backend: options.backend };

@@ -9,7 +9,7 @@ const SKIPPED_MS = 120_000;
 
 /**
  * Brings a lock up to date. Commands call this before reading a lock and after changing it. `caller` is the waiter that
- * sent the current request, which gets a reply instead of a notification.
+ * sent the current request. It learns the outcome from the response, so it isn't notified.
  */
 export function advance(step: Step, lock: Lock, caller?: Waiter): void {
   forgetDeparted(lock, step.now);
@@ -81,7 +81,10 @@ function serveWaiters(step: Step, lock: Lock, caller: Waiter | undefined): void 
   }
 }
 
-/** Waiters often die together. Once one misses its reservation, avoid spending a claim window on each of the rest. */
+/**
+ * Skips the absent waiters at the front of the queue. Waiters often die together, and each dead one would otherwise
+ * block the lock for a full claim window.
+ */
 function skipAbsentWaiters(step: Step, lock: Lock, caller: Waiter | undefined): void {
   for (const waiter of listQueue(lock)) {
     if (waiter === caller) return;

@@ -154,7 +154,10 @@ async function sendTogether(
   );
 }
 
-/** Text arrives as bytes, so any string is a number from a client with `stringNumbers` enabled. */
+/**
+ * Decodes buffers to strings. Because text arrives as buffers, a string can only be a number from a client with
+ * `stringNumbers` enabled, so it's converted back.
+ */
 function decode(reply: unknown): unknown {
   if (Array.isArray(reply)) return reply.map(decode);
   if (typeof reply === "string") return Number(reply);

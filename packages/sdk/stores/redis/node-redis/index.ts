@@ -207,7 +207,8 @@ async function openNodeRedisSubscriber(
   const listener = (message: string, channel: string) => onMessage(channel, message);
   return {
     subscribe: (channel) => own.subscribe(channel, listener),
-    // Without `listener`, node-redis would also drop any new subscription to this channel made before the reply.
+    // Pass `listener`, or node-redis would also drop any new subscription to this channel made while the UNSUBSCRIBE is
+    // pending.
     unsubscribe: (channel) => void own.unsubscribe(channel, listener).catch(() => {}),
     close: () => own.destroy(),
   };

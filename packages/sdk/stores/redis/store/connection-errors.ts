@@ -12,7 +12,8 @@ export function watchErrors(client: Emitter): void {
   if (latestErrors.has(client)) return;
   latestErrors.set(client, undefined);
   client.on("ready", () => latestErrors.set(client, undefined));
-  // Unlike an `error` listener, this doesn't mark errors as handled. An import would break bundles for other runtimes.
+  // Unlike an `error` listener, `errorMonitor` doesn't mark errors as handled. Load it at runtime, because importing
+  // `node:events` would break bundles for runtimes other than Node.
   const monitor = (globalThis as NodeGlobals).process?.getBuiltinModule?.("node:events")?.errorMonitor;
   if (monitor) client.on(monitor, (error) => noteError(client, error));
 }

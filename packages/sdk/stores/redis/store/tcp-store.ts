@@ -15,7 +15,7 @@ function isUpstash({ host }: Connection): boolean {
   return typeof host === "string" && host.endsWith(".upstash.io");
 }
 
-/** Cluster and Sentinel clients have no single address. */
+/** Returns the server's address, or `undefined` for Cluster and Sentinel clients, which have no single address. */
 function addressOf({ host, port }: Connection): string | undefined {
   if (typeof host !== "string") return undefined;
   return typeof port === "number" ? `${host}:${port}` : host;
