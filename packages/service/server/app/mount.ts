@@ -56,7 +56,6 @@ type Answer = (c: ServiceContext, params: Params) => Promise<Response>;
 /** Handlers by method and path, used when a proxy has decoded the name. */
 const answers = /* @__PURE__ */ new Map<string, Answer>();
 
-/** Checks the caller's permissions, then the lock name if the path has one, then the body. */
 function mount(app: ServiceApp, route: Route, handler: Handler<never>): void {
   const { params, query, body } = route.request ?? {};
   const schema = body?.content["application/json"]?.schema;

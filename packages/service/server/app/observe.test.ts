@@ -9,7 +9,6 @@ import { parseTraceparent } from "./observe.ts";
 const service = testService();
 afterEach(() => vi.restoreAllMocks());
 
-/** Creates a service that collects its events. Each request awaits its background work. */
 function reported() {
   const events: ServiceEvent[] = [];
   const app: Hono = lockService({ ...service.options(), onEvent: (event) => void events.push(event) });

@@ -4,8 +4,6 @@ import { attemptHash } from "../digest.ts";
 import { fenceAt, type LockApp, lockApp, SOON, testService } from "../test-service.ts";
 import type { Recorded } from "./record.ts";
 
-/** Tests for holders that never release their leases. */
-
 const service = testService();
 const history = async (app: LockApp, name: string): Promise<LockEventBody[]> =>
   (await app.call<HistoryBody>("GET", `/v1/history?name=${name}`)).events;
@@ -14,7 +12,6 @@ const expiredCount = async (app: LockApp) =>
   Number(
     /events_total\{tenant="",type="expired"\} (\d+)/.exec(await app.call<string>("GET", "/metrics"))?.[1],
   );
-/** A lease that was granted ten seconds ago and expired five seconds later. */
 const over = (name: string, attempt: string, more: Partial<Recorded> = {}): Recorded => {
   const now = Date.now();
   const fence = fenceAt(now - 10_000);

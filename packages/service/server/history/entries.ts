@@ -7,7 +7,6 @@ import type { Principal } from "../options/options.ts";
 export const PAGE = 1000;
 export const EVENT_FIELD = "e";
 
-/** A service or a request's batch. */
 type Database = Pick<Service, "redis">;
 
 export type Entries = readonly (readonly [id: string, fields: readonly string[]])[];

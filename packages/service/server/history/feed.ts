@@ -5,7 +5,6 @@ import { eventsAfter, isAfter, latestId } from "./entries.ts";
 
 const BATCH = 500;
 const MAX_COUNT = 2000;
-/** Subscriber heartbeat interval. */
 const BEAT_MS = 1000;
 /** A subscriber is presumed dead after this long without a heartbeat, and so is a read that takes this long. */
 const GONE_MS = 5000;

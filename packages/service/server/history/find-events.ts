@@ -91,7 +91,6 @@ async function searchHistory(
 
 const MAX_SEARCHED = 20_000;
 
-/** Returns recent events for a holder's attempts, newest first. */
 async function eventsOfHolder(
   { db, keys }: TenantContext,
   principal: Principal,

@@ -19,7 +19,6 @@ import { follow } from "./live.ts";
 
 const service = testService();
 
-/** A client that collects every event it receives. */
 function listener(body: ReadableStream<Uint8Array>) {
   const messages: EventSourceMessage[] = [];
   const comments: string[] = [];
@@ -55,7 +54,6 @@ async function listen({ app }: LockApp, query = "", headers: Record<string, stri
 
 const queued = (name: string) => ({ type: "queued" as const, name });
 
-/** Counts the gateway's open streams for this service. */
 const subscribers = async ({ namespace }: TestOptions) =>
   ((await service.gateway.command("PUBSUB", "NUMSUB", `${namespace}:svc:events`)) as unknown[])[1];
 
@@ -86,7 +84,6 @@ test("continues after Last-Event-ID without gaps or repetitions, while new event
     SOON,
   );
   headers = { "last-event-id": "0-1" };
-  // Each connection drops after a few events.
   for (let connections = 0; seen.length < 60 && connections < 100; connections++) {
     const client = await listen(app, "", headers);
     await vi.waitFor(() => expect(client.names().length).toBeGreaterThan(0), { timeout: 5000 });

@@ -48,7 +48,6 @@ export async function indexedIds(
   { read, events: max }: { readonly read: number; readonly events: number },
   limit: number,
 ): Promise<string[]> {
-  // Entries sort by name, then by ID.
   const ranges = [
     ...names.map(encodeName).map((name) => [`[${name} `, `(${name} ${sortable(end)}`, limit] as const),
     ...prefixes.map(encodeName).map((prefix) => [`[${prefix}`, `(${prefix}${LAST}`, MAX_OF_PREFIX] as const),

@@ -33,7 +33,6 @@ interface Pass {
 }
 
 interface CurrentPass extends Pass {
-  /** Index of the node being scanned. */
   readonly node: number;
   readonly cursor: string;
   /** Number of nodes skipped. */

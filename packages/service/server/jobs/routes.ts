@@ -110,7 +110,6 @@ function describeStatus(history: Parameters<typeof jobStatus>[0]) {
   return { nextAt: nextAt?.getTime() ?? null, overdue, state, error };
 }
 
-/** Returns the name prefix shared by all of the job's locks. */
 function jobPrefix(job: string): string {
   return taskLock({ job, occurrence: "" });
 }

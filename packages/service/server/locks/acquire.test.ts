@@ -77,7 +77,6 @@ test("wake-ups fail with a problem if the database is down or the latch is not a
   expectProblem(await post("/v1/wake-ups", { channel: "latch:_zzzz" }), 422, "invalid-argument");
 });
 
-/** Opens a channel's message stream. Returns the body and a function that counts the channel's subscribers. */
 async function listen(channel: string, signal?: AbortSignal) {
   const headers = { ...AS_OPERATOR.headers, "content-type": "application/json" };
   const request = { method: "POST", headers, body: JSON.stringify({ channel }), ...(signal && { signal }) };
