@@ -75,7 +75,6 @@ export async function codeProblems(files: string[]): Promise<string[]> {
   return [...(await globalProblems(files)), ...(await importWork(files))];
 }
 
-/** Finds imports of Node built-ins and undeclared packages. */
 async function importProblems(files: string[], declared: ReadonlySet<string>): Promise<string[]> {
   const imports = new Set<string>();
   await bundle(exported(files), { treeshake: false }, (id) => imports.add(id));

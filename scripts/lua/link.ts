@@ -59,7 +59,6 @@ export function createLinker(read: ReadFile): (script: string) => Part[] {
     throw new Error(`packages/sdk/${path}:${line}: the module ${reference.module} ${problem}.`);
   }
 
-  /** Returns the token or its inlined value. */
   function expand(word: Word): Word[] {
     const value = typeof word.text === "string" ? undefined : inPlace.get(keyOf(word.text));
     if (!value) return [word];
@@ -106,7 +105,6 @@ export function createLinker(read: ReadFile): (script: string) => Part[] {
   };
 }
 
-/** The values to inline, by name. */
 function valuesInPlace(definitions: readonly Statement[], ofScripts: readonly Statement[]) {
   const mentions = new Map<string, number>();
   for (const { text } of [...definitions, ...ofScripts].flatMap(({ words }) => words))

@@ -41,7 +41,6 @@ export function joinParts(scripts: readonly (readonly Part[])[]): (script: reado
   };
 }
 
-/** A piece is named after its first definition. */
 function pieceOf(parts: readonly [Part, ...Part[]]): Piece {
   const text = parts.map((part) => part.text).join("");
   const { defines } = parts[0];

@@ -20,7 +20,6 @@ export function licences(ownSources: string) {
           }
     },
   };
-  /** Lists the bundled libraries, followed by a section for each. */
   function text(): string {
     const notices = new Map([...folders].map(notice));
     const titles = [...notices.keys()].sort();

@@ -80,7 +80,6 @@ export async function runContest(
   };
 }
 
-/** Runs all clients concurrently. */
 async function together(
   clients: readonly Client[],
   failed: AbortController,

@@ -101,7 +101,6 @@ export async function takenPorts(options: StartOptions): Promise<string | undefi
   return `${lines.join("\n")}\nIs npm start running already? To use other ports:\n\n  npm start -- ${flags.join(" ")}\n`;
 }
 
-/** Why the port is unusable, or undefined if it's available. */
 function whyNot(port: number): Promise<string | undefined> {
   return new Promise((resolve) => {
     const probe = createServer();

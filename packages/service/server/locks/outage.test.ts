@@ -4,7 +4,6 @@ import { lockService } from "../index.ts";
 import { type Answer, OPERATOR, send, waitingFor } from "../test-service.ts";
 
 const STORE = "https://away.example.com";
-/** While true, the store is unavailable. Otherwise, every script succeeds. */
 let isAway = true;
 let asked: string[] = [];
 

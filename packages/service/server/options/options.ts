@@ -158,7 +158,6 @@ export type NodesOptions = Pick<
 /** Matches any local port, because development servers pick a free one. */
 const ANY_PORT = /^https?:\/\/(?:localhost|127\.0\.0\.1|\[::1\]):\*$/;
 
-/** Accepts an origin as browsers send it, or a local host with port `*`. */
 function isOrigin(text: string): boolean {
   return ANY_PORT.test(text) || parseUrl(text)?.origin === text;
 }

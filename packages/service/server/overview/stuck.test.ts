@@ -83,7 +83,6 @@ test("waiters that are gone are not counted: their client has no subscription, o
   await waiting;
 });
 
-/** Backdates a lock's waiters. */
 async function queuedEarlier(key: string, ms: number): Promise<void> {
   const record = String(await service.gateway.command("GET", key));
   const [ticket = ""] = record.split(" ").slice(-12);

@@ -12,7 +12,6 @@ import { isLeadership, liveWaiters, type SeenLock } from "../inventory/seen-lock
 import { ORDERS, toRows } from "../locks/rows.ts";
 import type { Principal } from "../options/options.ts";
 
-/** Maximum entries per list. */
 const MAX_SHOWN = 10;
 const MAX_LOSSES = 1000;
 

@@ -84,7 +84,6 @@ function readHistory(env: ServiceVariables): unknown {
   return isOff(env, "HOLDFAST_HISTORY") ? false : undefined;
 }
 
-/** Parses an object or array. The service validates the contents. */
 function json(env: ServiceVariables, name: keyof ServiceVariables): unknown {
   const text = readVariable(env, name);
   if (text === "") return undefined;
