@@ -40,7 +40,9 @@ interface Entry extends Open {
   isHandedOver?: boolean;
 }
 
-/** Called before each request that may create a lease or queue entry, and with `undefined` once the attempt has neither. */
+/**
+ * Called before each request that may create a lease or queue entry, and with `undefined` once the attempt has neither.
+ */
 export type OpenListener = (key: string, open: Open | undefined) => void;
 
 const MAX_RELEASED = 10_000;

@@ -38,7 +38,8 @@ export async function inSlot(url: string, stream: () => Promise<void>, giveUp: (
   for (const type of ["pagehide", "pageshow"]) addEventListener(type, notePageTransition, true);
   const { origin } = new URL(url);
   for (const slot of isHidden() ? SLOTS.slice(0, 1) : [...SLOTS].reverse()) {
-    // Don't request a lock: its callback would run in the back/forward cache, and Chromium would discard the page.
+    // Don't request a lock after `pagehide`. Its callback would run in the back/forward cache, and Chromium would
+    // discard the page.
     if (isLeft) return;
     const onVisibilityChange = () => {
       if (slot > 0 && isHidden()) giveUp();

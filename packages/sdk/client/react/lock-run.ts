@@ -119,8 +119,8 @@ export class LockRun {
   }
 
   /**
-   * Takes over the lock, staying in the queue until that succeeds, because the service may deny it. Aborts when the run
-   * ends, because a later retry would evict the holder for nothing.
+   * Takes over the lock. The run stays in the queue meanwhile, because the service may deny the takeover. Aborts when
+   * the run ends, because a later retry would evict the holder for nothing.
    */
   async #steal(): Promise<void> {
     const { locks, name, options } = this.#request;

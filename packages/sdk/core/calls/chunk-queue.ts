@@ -8,8 +8,8 @@ interface Entry {
 export const sizeOf = (chunk: Uint8Array): number => chunk.byteLength || chunk.length || 1;
 
 /**
- * A linked list of unread chunks. Node's `ReadableStream` keeps its queue in an array and shifts it on every read, which
- * takes quadratic time when the queue holds tens of thousands of short chunks.
+ * A linked list of unread chunks. Node's `ReadableStream` keeps its queue in an array and shifts it on every read,
+ * which takes quadratic time when the queue holds tens of thousands of short chunks.
  */
 export class ChunkQueue {
   bytes = 0;

@@ -3,9 +3,9 @@ import { atMost, systemClock } from "../clock.ts";
 import { isWorkerd } from "../request-scope.ts";
 
 // `fetch` decompresses a body but keeps its Content-Encoding and Content-Length, so a copy of the response would be
-// unreadable. Which encodings it decodes depends on the runtime, its version, and the request: Deno skips range requests,
-// and Bun has `decompress: false`. The response doesn't say, so we look at the body and remove the headers only if it
-// contradicts them.
+// unreadable. Which encodings it decodes depends on the runtime, its version, and the request: Deno skips range
+// requests, and Bun has `decompress: false`. The response doesn't say, so we look at the body and remove the headers
+// only if it contradicts them.
 
 type Body = ReadableStream<Uint8Array<ArrayBuffer>>;
 

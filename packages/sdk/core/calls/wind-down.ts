@@ -106,7 +106,10 @@ export async function waitWhile(clock: Clock, end: Moment, condition: () => bool
   while (clock.now() < end() && condition()) await sleep(clock, POLL_MS);
 }
 
-/** Serializing a lease hands it over, unless it ends by storing a result. Then it was only serialized for logging. */
+/**
+ * Serializing a lease normally hands it over. A lease that ends by storing a result is never handed over, because it's
+ * only serialized for logging.
+ */
 function isLeftToAdopter(lease: LeaseState): boolean {
   return lease.isHandedOver && !lease.storesResult;
 }

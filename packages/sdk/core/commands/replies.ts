@@ -206,6 +206,7 @@ function duration(value: Reply | undefined): number {
   return decodeWhole(value, 0, DAY_MS);
 }
 
+/** Fencing tokens are never 0. */
 function fence(value: Reply | undefined): number {
   return decodeWhole(value, 1);
 }
