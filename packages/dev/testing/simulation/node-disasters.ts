@@ -47,8 +47,8 @@ export function planNodeDisasters(scene: NodeScene): void {
   const brokenUntil = new Map<string, number>();
 
   /**
-   * Picks a node for a fault. If the fault `counts` as making it unhealthy and `most` nodes already are, picks one of
-   * those.
+   * Picks a node for a fault. `counts` is true if the fault makes the node unhealthy. In that case, if `most` nodes are
+   * already unhealthy, picks one of them.
    */
   function choose(chosen: number, lastsMs: number, counts: boolean): Node | undefined {
     const broken = nodes.filter(({ name }) => (brokenUntil.get(name) ?? 0) > time.nowMs);

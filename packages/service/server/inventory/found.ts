@@ -52,7 +52,7 @@ export async function addFoundTenants(context: TenantContext, tenants: readonly 
   await awaitReply(addTenants(context, tenants, Date.now() - FOUND_AGO_MS));
 }
 
-/** Adds jobs to the job list. Only jobs that have run solely on Holdfast's first release don't add themselves. */
+/** Adds jobs to the job list. Jobs add themselves, unless they've only ever run on Holdfast's first release. */
 async function listJobs(context: TenantContext, jobs: readonly string[]): Promise<void> {
   const { list } = createJobOverview(context.db.store, context.service.namespaceOf(context));
   const parts = inParts(jobs, JOBS_PER_COMMAND);

@@ -56,7 +56,8 @@ export const jobHandlers = {
     checkName(c, jobPrefix(job));
     const history = await cronCommands(c).history({ job, limit }, timeLimits());
     const runs = history.runs.slice(0, limit);
-    // Only report missed times since the oldest listed run. Older runs, read for the status, have gaps.
+    // Only report missed times since the oldest listed run. The runs between that one and the older ones fetched for
+    // the status weren't read.
     const listedSince = runs.at(-1)?.scheduledAt ?? runs.at(-1)?.startedAt ?? 0;
     const missed = missedTimes(history)
       .map(Number)

@@ -154,8 +154,8 @@ export const extendAll: Handler<"extendAll"> = async (c, { body: { leases } }) =
 const MAX_FENCE_AHEAD_MS = 60_000;
 
 /**
- * Rejects a `minFence` too far in the future. Hold times are measured from the fencing token, so it would hide long
- * holds by later holders. The error isn't a 422, which would make clients retry without `minFence`.
+ * Rejects a `minFence` too far in the future. Hold times are measured from the fencing token, so a future token would
+ * hide long holds by later holders. The error isn't a 422, which would make clients retry without `minFence`.
  */
 async function checkMinFence(
   c: ServiceContext,

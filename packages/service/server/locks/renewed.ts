@@ -28,7 +28,7 @@ export async function noteRenewals(c: ServiceContext, leases: readonly Extended[
 }
 
 /**
- * Routine renewals record usage only often enough to keep the tenant active, because that makes alerts reread
- * everything.
+ * Recording usage makes alerts reread everything, so routine renewals record it only often enough to keep the tenant
+ * active.
  */
 const ROUTINE_NOTE_EVERY_MS = 3_600_000;

@@ -96,8 +96,8 @@ function wrongWith({ url: text, kind = "signed", secret }: AlertWebhook, allowIn
 const PREFIX = "whsec_";
 
 /**
- * Returns a secret's HMAC keys. Standard Webhooks always base64-decodes the secret, but earlier versions used one
- * without `whsec_` verbatim, so such a secret can yield both keys.
+ * Returns a secret's HMAC keys. Standard Webhooks always base64-decodes the secret, but earlier versions of this
+ * service didn't decode secrets that lack the `whsec_` prefix, so such a secret can yield two keys.
  */
 export function signingKeys(secret: string): Uint8Array<ArrayBuffer>[] {
   const encoded = secret.startsWith(PREFIX) ? secret.slice(PREFIX.length) : secret;

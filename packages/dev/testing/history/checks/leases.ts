@@ -128,8 +128,8 @@ export const loss: Check = (history, { toleranceMs }, report) => {
 };
 
 /**
- * Whether the holder's clocks had stopped by `due` and the server still stored the lease at release. If so, no other
- * client can have acquired the lock.
+ * Whether, at release, the holder's clocks hadn't passed `due` and the server still stored the lease. If so, no other
+ * client can have replaced the lease.
  */
 function isLossHidden(
   history: History,

@@ -8,7 +8,7 @@ interface TimeLeftProps {
   readonly full?: boolean;
 }
 
-/** Shows a lease's remaining time and last renewal. A crashed holder stops renewing. */
+/** Shows a lease's remaining time. Also shows its last renewal, because a crashed holder stops renewing. */
 export function TimeLeft({ since, expiresAt, renewedAt = since, full = false }: TimeLeftProps) {
   const never = full ? "not renewed yet" : undefined;
   const renewed = renewedAt > since ? `renewed ${age(now.value - renewedAt)} ago` : never;
