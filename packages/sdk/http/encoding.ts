@@ -16,8 +16,8 @@ type Zlib = Partial<Record<string, (bytes: Bytes) => Bytes>>;
 const BY_ZLIB: Partial<Record<string, string>> = { br: "brotliDecompressSync", zstd: "zstdDecompressSync" };
 
 /**
- * Returns the decompressed body, or `undefined` if that fails. For example, a Worker's body is still uncompressed,
- * because Cloudflare applies `Content-Encoding` later.
+ * Returns the decompressed body, or `undefined` on failure. It fails in a Worker, for example, where the body is still
+ * uncompressed because Cloudflare applies `Content-Encoding` later.
  */
 export async function decompress(bytes: Bytes, encoding: string): Promise<Bytes | undefined> {
   try {

@@ -45,7 +45,7 @@ export type Decoded<T> =
 /**
  * Decodes a stored success.
  *
- * @throws HoldfastError `unavailable` if the stored result isn't valid JSON.
+ * @throws HoldfastError `unavailable` if the result can't be decoded, which means something else wrote the record.
  */
 export function decode<T>({ result, resultTypes, remembered }: Succeeded): Decoded<T> {
   if (resultTypes === THROWN) return { thrown: decodeResult(result) as StoredThrow };

@@ -142,7 +142,7 @@ export class Ballot {
     const isRejected = votes.includes("no");
     if (!this.#canWin()) {
       // Wait briefly after a "no" or "ended" vote, because each missing response costs a request to withdraw the vote.
-      // If there were only errors, report them immediately.
+      // Otherwise, report the errors immediately.
       return isRejected || votes.includes("ended") ? this.#elapsedMs() * SETTLING_SHARE : 0;
     }
     if (!isRejected || votes.length < majority) return Number.POSITIVE_INFINITY;

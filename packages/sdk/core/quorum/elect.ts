@@ -95,7 +95,7 @@ async function withdrawVotes(
       .filter((node) => matches(ballot.votes.get(node)))
       .map((node) => round.ask(node, (options) => withdrawVote(client, node, names, claim, "try", options)));
   const known = withdrawWhere((vote) => vote?.vote === "yes" && vote.owner === claim.owner);
-  // A node that returned an error may still have voted, if only the replicas' acknowledgment was missing.
+  // A node that returned an error may still have voted: the error may just mean its replicas didn't acknowledge.
   const unknown = withdrawWhere((vote) => !vote || "error" in vote);
   client.background(Promise.all([...known, ...unknown]));
   const answers = await atMost(client.clock, ballot.slowAnswerMs(), Promise.all(known), signal);

@@ -37,6 +37,7 @@ export function wrongClient(needs: string, client: unknown): HoldfastError {
   return invalid(hasCommands ? `${needs}. ${INSTEAD_OF_A_FAKE}` : `${needs}.`);
 }
 
+/** Mock clients can't run the lock scripts. */
 const INSTEAD_OF_A_FAKE = "In a test, replace a fake client with the store memoryStore() of holdfast/memory.";
 
 /**

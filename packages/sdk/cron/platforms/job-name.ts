@@ -9,8 +9,8 @@ type Found = string | null | undefined;
 export type JobName<Args extends unknown[]> = string | ((...args: Args) => Found | Promise<Found>);
 
 /**
- * Returns the request's job name, or `undefined` if it has none. A name like `cron:null` would merge all such requests
- * into one job.
+ * Returns the request's job name, or `undefined` if it has none. Names like `cron:null` count as missing, because they
+ * would merge unrelated requests into one job.
  */
 export async function findJobName<Args extends unknown[]>(
   name: JobName<Args>,

@@ -63,8 +63,8 @@ export function followHandler<Given extends object>(
     return awaitedReply.watch(callbacks);
   });
   const stopWatchingSocket = watchDestroy(target.req?.socket, () => lastAct.note("hang up"));
-  // If the handler's last act destroyed the socket, stop recording. After a client disconnect, a callback may still
-  // respond.
+  // Stop recording only if the handler ended by destroying the socket. Otherwise, a destroyed socket means the client
+  // disconnected, and a callback may still respond.
   void lastAct.known.then((act) => {
     isRunning = false;
     if (act === "hang up") recording.stop();

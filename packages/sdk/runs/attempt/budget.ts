@@ -12,8 +12,8 @@ export interface RequestBudget {
 }
 
 /**
- * One request each to check, try the lock, read its holder, check again, begin, list the job, finish, and release or
- * record a failure.
+ * Requests set aside to check for work, try the lock, read its holder, check again, begin, list the job, finish, and
+ * release or record a failure.
  */
 const FIXED_REQUESTS = 9;
 /** Begin, finish, and record a failure. */

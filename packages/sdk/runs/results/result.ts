@@ -144,7 +144,7 @@ function className(value: { readonly [Symbol.toStringTag]?: string }): string {
 /**
  * Restores a stored result.
  *
- * @throws HoldfastError `unavailable` if it can't be decoded.
+ * @throws HoldfastError `unavailable` if it can't be decoded, which means something else wrote the record.
  */
 export function decodeResult(json: string | null, types?: string): unknown {
   if (json === null) return undefined;

@@ -25,24 +25,25 @@ export interface LambdaContext {
 }
 
 /**
- * Wraps a Lambda handler to run it once per scheduled time of each EventBridge rule or schedule that invokes it, one run
- * at a time. Does no I/O until it's invoked.
+ * Wraps a Lambda handler to run it once per scheduled time of each EventBridge rule or schedule that invokes it, one
+ * run at a time. Does no I/O until it's invoked.
  *
  * The handler gets its usual arguments. The run is available as `context.run`, and its `signal` aborts just before the
  * function times out. A duplicate returns the stored result. An event without a scheduled time, such as a console test,
  * is a manual run, which shares the job's lock.
  *
- * The handler must return a promise or call its callback, so declare a synchronous handler `async`. Otherwise, there's no
- * way to tell whether its work has finished, and the invocation fails just before the timeout.
+ * The handler must return a promise or call its callback, so declare a synchronous handler `async`. Otherwise, there's
+ * no way to tell whether its work has finished, and the invocation fails just before the timeout.
  *
  * The invocation fails, so that Lambda retries it, if the handler throws or returns a `statusCode` that is a 5xx or a
  * temporary rejection such as 429. It also fails if the database is unavailable, or if another run holds the lock for
  * more than half of the remaining time.
  *
- * @param job - The job's name. Give each function its own. If one rule invokes the function with different inputs, pass a
- *   function of the handler's arguments that returns a name for each. The invocation fails if it returns no name, or
+ * @param job - The job's name. Give each function its own. If one rule invokes the function with different inputs, pass
+ *   a function of the handler's arguments that returns a name for each. The invocation fails if it returns no name, or
  *   one with the word `undefined` or `null`.
- * @param options - `schedule` accepts `cron(…)`, `rate(…)`, and `at(…)`, but missed runs are only detected with `cron(…)`.
+ * @param options - `schedule` accepts `cron(…)`, `rate(…)`, and `at(…)`, but missed runs are only detected with
+ *   `cron(…)`.
  * @throws HoldfastError `invalid-argument` for an invalid name, handler, or option.
  * @example
  * ```ts
@@ -115,7 +116,9 @@ export function withEventBridge<
   };
 }
 
-/** Drops a `rate(…)` or `at(…)` schedule. It has no recurring fixed times, so the event's time alone identifies the run. */
+/**
+ * Drops a `rate(…)` or `at(…)` schedule. It has no recurring fixed times, so the event's time alone identifies the run.
+ */
 function checkOptions(options: CronHandlerOptions): CronHandlerOptions {
   checkObject(options, "withEventBridge option");
   const { schedule, ...unscheduled } = options;

@@ -5,8 +5,8 @@ import type { Outcome } from "../../job/outcome.ts";
 const GROWTH = 5;
 
 /**
- * Shortens the delay for a message that found its job busy. The outcome's delay assumes that every run ahead of it takes
- * `lockAtMostForMs`, which few do. QStash retries only a few times, though, so the delay grows with each retry.
+ * Shortens the delay for a message that found its job busy. The outcome's delay assumes that every run ahead of it
+ * takes `lockAtMostForMs`, which few do. QStash retries only a few times, though, so the delay grows with each retry.
  */
 export function withRetryDelay(
   outcome: Outcome<unknown>,

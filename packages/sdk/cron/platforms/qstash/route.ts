@@ -44,21 +44,21 @@ export interface QStashOptions extends Omit<CronHandlerOptions, "backoff"> {
  * Wraps a route that QStash calls, so each message is processed once and the job's messages run one at a time. For
  * independent messages, set `overlap: "allow"`. Does no I/O until the route is called.
  *
- * The route takes a `Request` or Hono's context. The handler gets the same arguments and can still read the body. The run
- * is available as `request.run` (`c.run` in Hono). In a Worker, the keys and the database come from `env`.
+ * The route takes a `Request` or Hono's context. The handler gets the same arguments and can still read the body. The
+ * run is available as `request.run` (`c.run` in Hono). In a Worker, the keys and the database come from `env`.
  *
  * The route returns 401 unless the request is signed with `QSTASH_CURRENT_SIGNING_KEY`, `QSTASH_NEXT_SIGNING_KEY`, or
  * their regional variants, or has `CRON_SECRET` as its bearer token. A request without a message ID is a manual run,
  * which shares the job's lock unless `overlap` is `"allow"`.
  *
- * The run fails if the handler throws or returns a non-2xx response, and QStash's retry then runs it again. The handler's
- * response or error reaches the framework unchanged. For duplicates, and if the handler doesn't return a `Response`, the
- * route responds like {@link answerFor}. A message waits up to a minute for another run, and then gets a 503 whose
- * `Retry-After` grows with each retry.
+ * The run fails if the handler throws or returns a non-2xx response, and QStash's retry then runs it again. The
+ * handler's response or error reaches the framework unchanged. For duplicates, and if the handler doesn't return a
+ * `Response`, the route responds like {@link answerFor}. A message waits up to a minute for another run, and then gets
+ * a 503 whose `Retry-After` grows with each retry.
  *
- * @param job - The job's name. Give each route its own. If a route serves multiple jobs, pass a function of the handler's
- *   arguments, which is called after the request is verified. If it returns no name, or one with the word `undefined` or
- *   `null`, the route returns 400. To read a `Request`'s body there, use `request.clone()`.
+ * @param job - The job's name. Give each route its own. If a route serves multiple jobs, pass a function of the
+ *   handler's arguments, which is called after the request is verified. If it returns no name, or one with the word
+ *   `undefined` or `null`, the route returns 400. To read a `Request`'s body there, use `request.clone()`.
  * @throws HoldfastError `invalid-argument` for an invalid name, handler, or option.
  * @example
  * ```ts

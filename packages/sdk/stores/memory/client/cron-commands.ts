@@ -18,7 +18,7 @@ export function cronCommands(
 
   async function hasLostLease({ lock, fence, ageMs }: RunningAttempt, options: RunOptions): Promise<boolean> {
     const { kind = "unused", holders } = await (locks?.inspect(lock) ?? send("inspect", [lock, 1], options));
-    // Locks are retained for a minute, so if a newer attempt's lock is unknown, it may be in another store.
+    // Locks are retained for a minute. If the attempt is younger than that, its unknown lock may be in another store.
     if (kind === "unused" && ageMs <= KEEP_MS) return false;
     return holders.every((holder) => holder.fence !== fence);
   }

@@ -114,7 +114,7 @@ export function startAttempt(
   task.lock = ask.lock;
   task.startedAt = now;
   task.deadline = now + ask.lockAtMostForMs;
-  // A manual run has no fingerprint, so keep that of the trigger that claimed the occurrence.
+  // A manual run has no fingerprint, so keep the one from the trigger that claimed the occurrence.
   if ("once" in task.id || ask.fingerprint !== "") task.fingerprint = ask.fingerprint;
 }
 
