@@ -159,7 +159,7 @@ it.each(["digest", "reminders"])(
   "the job %s repeats a run that has answered 500, and succeeds once",
   async (job) => {
     backend.failures = 1;
-    expect(await (await call(job)).text()).toMatch(/status 500|answered 500/);
+    expect(await (await call(job)).text()).toMatch(/status 500|returned 500/);
     expect(Math.max(...(await together(() => call(job))))).toBeLessThan(300);
     expect(backend.written).toEqual([job]);
   },
