@@ -15,8 +15,12 @@ onRealEngine("holdfast run", (fixture) => {
   it("runs an occurrence once that is started twice at once and again later", async () => {
     const job = fixture.name();
     const command = [...run(job, "2026-11-21T02:00:00Z"), "--at-most", "10m", "--verbose"];
-    const work = ["--", "sh", "-c", "echo ran; sleep 0.3"];
-    const both = await Promise.all([1, 2].map(() => cli.run([...command, ...work])));
+    const work = ["--", "sh", "-c", "echo ran; cat"];
+    const copies = [1, 2].map(() => cli.start([...command, ...work]));
+    // The winner keeps running until the other copy has exited, however slowly that copy starts.
+    await Promise.race(copies.map(({ ended }) => ended));
+    for (const { child } of copies) child.stdin?.end();
+    const both = await Promise.all(copies.map(({ ended }) => ended));
     // The other one may still fail, so the scheduler has to start this one again.
     expect(both.map(({ code }) => code).sort()).toEqual([0, NOT_DONE]);
     expect(both.map(({ out }) => out).sort()).toEqual(["", "ran\n"]);

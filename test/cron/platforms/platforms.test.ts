@@ -21,6 +21,8 @@ import { BODY, KEYS, type MessageOptions, message } from "./qstash/message.ts";
 
 // The cron jobs of examples/, each on its platform, as shown in docs/guides/cron/.
 
+const HOUR_MS = 3_600_000;
+
 describe("a cron job", { timeout: 60_000 }, () => {
   const stack = new AsyncDisposableStack();
   let gateway: Gateway;
@@ -97,20 +99,22 @@ describe("a cron job", { timeout: 60_000 }, () => {
     const copy = () => startWorkerd({ name: "reports", modules, compatibility, env, schedulable: true });
     const copies = await Promise.all([copy(), copy()]);
     for (const { stop } of copies) stack.defer(stop);
+    // Duplicates stop waiting when the trigger is due again, so keep the next scheduled time far away.
+    const time = new Date(Math.floor(Date.now() / HOUR_MS - 6) * HOUR_MS);
+    const schedule = `0 ${time.getUTCHours()} * * *`;
     /** Triggers the schedule of one copy, as Cloudflare does. */
     const fire = async (which: number, time: Date, expectedStatus = 200) => {
-      const query = new URLSearchParams({ cron: "* * * * *", time: String(time.getTime()) });
+      const query = new URLSearchParams({ cron: schedule, time: String(time.getTime()) });
       const { status } = await fetch(`${copies[which]?.url}/cdn-cgi/local/scheduled?${query}`);
       expect(status).toBe(expectedStatus);
     };
-    const time = new Date(Math.floor(Date.now() / 60_000) * 60_000);
     await Promise.all([0, 1, 0, 1].map((which) => fire(which, time)));
     await fire(1, time);
     expect(reports).toEqual([time.toISOString()]);
     expect(await cron().look("report", time)).toMatchObject({ state: "succeeded", attempt: 1 });
 
     refusals = 1;
-    const next = new Date(time.getTime() - 60_000);
+    const next = new Date(time.getTime() - 24 * HOUR_MS);
     await fire(0, next, 500);
     expect(await cron().look("report", next)).toMatchObject({ state: "failed", attempt: 1 });
     await fire(1, next);
