@@ -6,7 +6,7 @@ const cron = createCron({ host: "deno" });
 
 const schedule = "* * * * *";
 
-// Deno Deploy fires once per branch, not per region. `deno run` fires in every process.
+// Deno Deploy triggers this once per branch. With `deno run`, every process triggers it.
 Deno.cron("report", schedule, async () => {
   const options = { overlap: "queue", whenRunning: "wait", ttlMs: 10_000 } as const;
   requireDone(await cron.run({ ...fromDeno("report", schedule), ...options }, report));

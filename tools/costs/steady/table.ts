@@ -51,7 +51,7 @@ export function priceTable(prices: Prices): string {
       monthRow("Job every minute", eachMinute.run, MINUTE_MS),
       monthRow("Job every five minutes", prices.eachFiveMinutes.run, 5 * MINUTE_MS),
       monthRow("Same job on three servers", prices.threeServers, 5 * MINUTE_MS),
-      monthRow("Same job with two-minute runs", prices.longWork, 5 * MINUTE_MS),
+      monthRow("Same job, running for two minutes", prices.longWork, 5 * MINUTE_MS),
       monthRow("Hourly job", prices.eachHour.run, HOUR_MS),
       monthRow("Leader election", prices.leader, HOUR_MS),
       monthRow("Editor tab left open", prices.editor, HOUR_MS),
