@@ -28,8 +28,8 @@ function topicPage(topic: Topic): string {
     some.length > 0 ? [`## ${title}`, ...intro, ...some.flatMap(describe)] : [];
   const rest = own.filter((section) => !isFirst(section));
   return page(topic.title, [
-    "This page is part of [the reference](../README.md). Times are in milliseconds, and `?` marks what is optional.\n" +
-      "[Errors](../errors.md) says what to do about each code of a `HoldfastError`.",
+    "This page is part of [the reference](../README.md). Times are in milliseconds, and `?` marks optional members.\n" +
+      "See [Error codes](../errors.md) for how to handle each `HoldfastError`.",
     ...part("Start here", [], own.filter(isFirst)),
     ...part(
       "Advanced",
@@ -37,8 +37,8 @@ function topicPage(topic: Topic): string {
       rest.filter(({ entry }) => entry),
     ),
     ...part(
-      "Parts of other types",
-      ["These names cannot be imported."],
+      "Supporting types",
+      ["These types appear in the signatures above but aren't exported."],
       rest.filter(({ entry }) => !entry),
     ),
   ]);
@@ -68,7 +68,7 @@ function describe(section: Section): string[] {
     ...(listed.length > 0 ? [listed.map(item).join("\n")] : []),
     ...[...elsewhere].map(([place, some]) =>
       place.symbol
-        ? `As in ${link(place, topic)}: ${some.map(({ name }) => `\`${name}\``).join(", ")}.`
+        ? `Same as in ${link(place, topic)}: ${some.map(({ name }) => `\`${name}\``).join(", ")}.`
         : `See also ${link(place, topic)}.`,
     ),
     ...(types.length > 0 ? [`Types: ${types.map((type) => link(type, topic)).join(", ")}.`] : []),
@@ -158,9 +158,9 @@ function deprecatedPage(): string {
         return `- \`${name}.${member}\`: ${paragraphsOf(old).join(" ")}`;
       }),
   );
-  const blocks = [...byEntry, "## Options, fields and methods", members.join("\n")];
-  return page("Deprecated names", [
-    "Programs that use these names keep working. New code does not need them.",
+  const blocks = [...byEntry, "## Options, fields, and methods", members.join("\n")];
+  return page("Deprecated exports", [
+    "These exports still work, but new code doesn't need them.",
     ...blocks.map((block) => resolve(block, undefined)),
   ]);
 }

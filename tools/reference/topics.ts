@@ -29,7 +29,7 @@ export const TOPICS: readonly Topic[] = [
   },
   {
     file: "once",
-    title: "Work that runs once",
+    title: "Run once",
     sources: ["sdk/once/", "sdk/first/"],
     first: [
       ...["createOnce", "Once", "OnceOptions", "OnceOutcome", "OnceRun", "CreateOnceOptions"],
@@ -68,21 +68,21 @@ export const TOPICS: readonly Topic[] = [
   },
   {
     file: "client",
-    title: "The client and React",
+    title: "HTTP client and React",
     sources: ["sdk/client/"],
     first: ["createClient", "ClientOptions", "LocksProvider", "useLock", "UseLockOptions", "UseLock"],
   },
-  { file: "service", title: "The service as a Hono app", sources: ["service/"], first: [] },
+  { file: "service", title: "Lock service as a Hono app", sources: ["service/"], first: [] },
   {
     file: "compat",
     title: "Web Locks and other libraries",
     sources: ["sdk/web-locks/", "sdk/compat/"],
     first: [],
   },
-  { file: "testing", title: "Faults, clocks and servers", sources: ["dev/"], first: [] },
+  { file: "testing", title: "Testing utilities", sources: ["dev/"], first: [] },
   {
     file: "extending",
-    title: "Your own store or transport",
+    title: "Custom stores and transports",
     sources: ["sdk/core/store/index.ts", "sdk/core/commands/index.ts", SCHEMAS],
     first: [],
   },
@@ -99,6 +99,6 @@ export function topicOf(source: string): Topic {
   const [longest] = TOPICS.flatMap((topic) => topic.sources.map((path) => ({ topic, path })))
     .filter(({ path }) => source.startsWith(path))
     .sort((a, b) => b.path.length - a.path.length);
-  if (!longest) throw new Error(`Give packages/${source} a page in tools/reference/topics.ts.`);
+  if (!longest) throw new Error(`Assign packages/${source} to a page in tools/reference/topics.ts.`);
   return longest.topic;
 }
