@@ -19,7 +19,7 @@ export interface LockList {
   readonly note?: string | undefined;
 }
 
-/** Scans the whole database so no lock is missed. Omits only free locks for `once` keys and occurrences. */
+/** Lists locks by scanning the whole database. Hides the locks behind `once` keys and job runs unless they're in use. */
 export async function scanLocks(locks: Locks, prefix: string): Promise<LockList> {
   // A lock can appear on two pages.
   const found = new Map<string, Inspection>();

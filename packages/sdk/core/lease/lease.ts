@@ -39,7 +39,7 @@ export interface Lease extends AsyncDisposable {
   readonly mode: LeaseMode;
   /** The secret token that proves ownership. */
   readonly owner: string;
-  /** The fencing token, a safe integer greater than that of every earlier lease on these locks. */
+  /** The fencing token, a safe integer that's greater than every earlier token for these locks. */
   readonly fence: number;
   readonly metadata: Json | undefined;
   /** When the lease was requested, in epoch milliseconds on the local clock. */

@@ -10,7 +10,7 @@ import { refusesAllCommands } from "./server-error.ts";
 const MAX_OPEN_REQUESTS = 32;
 /** Workers queue any requests beyond this limit. */
 const MAX_OPEN_IN_A_WORKER = 6;
-/** Limits batch size, because the response arrives only after the last command. */
+/** Maximum commands per request. Every caller in a batch waits for its last command, so large batches add latency. */
 const MAX_SHARED_COMMANDS = 100;
 /** Maximum batch body size: nginx accepts 1 MiB by default, and Upstash 10 MB. A larger command is sent alone. */
 const MAX_SHARED_BYTES = 1_000_000;

@@ -22,7 +22,7 @@ const keyRecord = keyInfo.omit({ shown: true }).extend({
 export async function findKey(service: Service, id: string): Promise<KeyRecord | undefined> {
   const record = parse(await awaitReply(service.redis.hget<string>(recordsKey(service), id)));
   if (record === "newer") throw newerFormat("this API key");
-  // IDs are unique, so a record with a different ID can't have been written by this service.
+  // The service stores each record under its own ID, so treat a record with a different ID as missing.
   return record?.id === id ? record : undefined;
 }
 

@@ -75,7 +75,7 @@ export function cloudflareCron<
  * `Response` with a 5xx status or a rejection status such as 429.
  *
  * `run.signal` aborts 5 seconds before Cloudflare's 15-minute limit. `ttlMs` defaults to 1.5 times the interval until
- * the trigger next fires, up to 5 minutes. A short run uses 2 or 3 subrequests. A 15-minute run uses about 13, or 34 if
+ * the trigger next fires, up to 5 minutes. A short run uses 2 or 3 subrequests. A 15-minute run uses about 10, or 30 if
  * its trigger fires every minute. Waiting for another run adds about 10.
  *
  * @param options - See {@link CronHandlerOptions}. `store` can also be a function that takes the `scheduled` arguments:
