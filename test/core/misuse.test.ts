@@ -15,7 +15,6 @@ import { serve } from "../support/serve.ts";
 
 const QUICK = { minDelayMs: 5, maxDelayMs: 20 };
 
-/** A client with the options under test, and the requests that it sends. */
 function setUp(options: Partial<RestStoreOptions> & { url: string }) {
   const network = faultyFetch(options.fetch);
   const store = restStore({ token: TOKEN, retry: QUICK, ...options, fetch: network.fetch });
@@ -34,7 +33,7 @@ const verbs: Verbs = {
   forceRelease: (locks) => locks.forceRelease("misuse"),
 };
 
-/** Checks that every method fails in the same way. Returns the number of requests. */
+/** Checks that every method fails the same way. Returns the request count. */
 async function expectAll(
   { locks, network }: Pick<Client, "locks" | "network">,
   code: string,
@@ -50,7 +49,7 @@ async function expectAll(
   return network.requests.length;
 }
 
-/** A call that waits tries until its wait is over, and the others four times. */
+/** Calls that wait retry until their deadline. Other calls make four attempts. */
 async function expectUnavailable(url: string, cause: string): Promise<void> {
   const { acquire, request, ...others } = verbs;
   const waiting = { acquire, request } as Verbs;
@@ -175,7 +174,7 @@ describe.skipIf(missing)("misuse: the wrong redis-server", () => {
     await using redis = await startReplicatedRedis({ replicas: 1 });
     const gateway = await startGateway({ port: 0, tokens: TOKEN, redisUrl: redis.replicas[0]?.url ?? "" });
     try {
-      // With the usual pauses, so that the end of the wait does not cut a try short.
+      // Use the default backoff so the wait deadline doesn't interrupt an attempt.
       const client = setUp({ url: gateway.url, retry: {} });
       await expectAll(client, "refused", /READONLY.*use the primary's URL/, taking);
     } finally {

@@ -13,7 +13,7 @@ beforeAll(async () => {
   });
 });
 
-/** The package in a global scope whose `Symbol` lacks `asyncDispose`, like Safari's. */
+/** Loads the package in a global scope that lacks `Symbol.asyncDispose`, as Safari does. */
 function loadInOlderBrowser(globals: object = {}) {
   const { AbortController, AbortSignal, crypto, Event, Headers, performance, Response } = globalThis;
   const page = createContext({
@@ -40,7 +40,7 @@ function loadInOlderBrowser(globals: object = {}) {
     page,
   );
   runInContext(`{${code}}`, page);
-  // An app defines the symbol after its imports.
+  // Apps polyfill the symbol after their imports.
   const asyncDispose: symbol = runInContext(`Symbol.asyncDispose = Symbol("Symbol.asyncDispose")`, page);
   return { holdfast: page.holdfast as typeof core, asyncDispose };
 }
@@ -60,7 +60,7 @@ onEveryEngine("a browser without Symbol.asyncDispose, which a polyfill defines l
   });
 });
 
-/** The first version of the standard, which React Native still has: signals have no reason. */
+/** The original AbortSignal, without `reason`, which React Native still uses. */
 class OldSignal extends EventTarget {
   static readonly aborted = new WeakSet<OldSignal>();
   get aborted(): boolean {
@@ -76,7 +76,7 @@ class OldController {
   }
 }
 
-/** Like React Native's, it answers when the whole body has arrived, so never for an event stream. */
+/** Like React Native's fetch, resolves only after the whole body arrives, so an event stream never resolves. */
 async function fetchWhole(url: string, { signal, ...init }: RequestInit): Promise<Response> {
   const bridge = new AbortController();
   signal?.addEventListener("abort", () => bridge.abort());

@@ -7,11 +7,11 @@ import { cronClient, startRun } from "./client.ts";
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
 onEveryEngine("maxRequests", (f) => {
-  // The limits of a cron trigger on Cloudflare. In real time, a minute is shortened to a second.
+  // Cloudflare's Cron Trigger limits. In real time, a minute is shortened to a second.
   const minute = () => (inject("time") === "virtual" ? 60_000 : 1000);
   const limits = () => ({ waitMs: 5 * minute(), lockAtMostForMs: 10 * minute(), maxRequests: 30 });
 
-  /** A client that has run each script, so that none of its requests loads one. */
+  /** Creates a client with every script already loaded. */
   async function warmClient() {
     const client = cronClient(f);
     const ttlMs = 100 + STALL_MS;

@@ -7,7 +7,7 @@ import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 const CARRIED = ["acquire-and-begin-job", "finish-and-release-job"];
 const SEPARATE = ["begin", "acquire", "begin", "finish", "release"];
 
-/** Runs an occurrence, checks that it is done and its lock is free, and returns the commands that were sent for it. */
+/** Runs an occurrence, checks that it finished and released its lock, and returns the commands sent. */
 async function commandsOfRun(
   store: Store,
   options: Partial<CronRunOptions> = {},

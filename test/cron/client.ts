@@ -32,12 +32,11 @@ export function cronClient(f: Fixture, options: Partial<Omit<CronOptions, "store
     once: createOnce(given),
     events,
     network,
-    /** Blocks all further requests and replies. */
+    /** Blocks all subsequent requests and responses. */
     crash: () => disconnect(network),
   };
 }
 
-/** Matches the requests that run this script. */
 export function running(script: Script): NonNullable<FetchFault["when"]> {
   return (commands) =>
     commands.some(
@@ -46,14 +45,15 @@ export function running(script: Script): NonNullable<FetchFault["when"]> {
     );
 }
 
-/** Matches the requests that can start an attempt: with the grant, or by a `begin` whose fencing token is not 0. */
+/**
+ * Matches requests that can start an attempt: a combined acquire and begin, or a `begin` with a nonzero fencing token.
+ */
 export const BEGIN: NonNullable<FetchFault["when"]> = (commands, count) =>
   running(acquireAndBeginJobScript)(commands, count) ||
   (running(beginScript)(commands, count) && commands.some((words) => words[3 + Number(words[2])] !== "0"));
 export const FINISH: NonNullable<FetchFault["when"]> = (commands, count) =>
   running(finishAndReleaseJobScript)(commands, count) || running(finishScript)(commands, count);
 
-/** A function for a run that fails. */
 export function fails(text: string): () => never {
   return () => {
     throw new Error(text);
@@ -71,11 +71,10 @@ export async function startRun<T>(cron: Cron, options: CronRunOptions, result?: 
   ifTryFails(ended.open);
   const early = await Promise.race([began.opened, outcome]);
   if (early) throw new Error(`the run did not begin: ${JSON.stringify(early)}`);
-  // The race has handled `outcome`. A new promise still reports a rejection that the test does not expect.
+  // The race marked `outcome` as handled. Return a new promise so unexpected rejections are still reported.
   return { outcome: outcome.then(), end: ended.open };
 }
 
-/** Returns the status of all jobs with this prefix, and the number of pages. */
 export async function allJobs(cron: Cron, prefix: string): Promise<{ jobs: JobStatus[]; pages: number }> {
   const jobs: JobStatus[] = [];
   let pages = 0;

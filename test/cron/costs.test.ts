@@ -8,7 +8,7 @@ const MINUTE_MS = 60_000;
 const RUNS_PER_TRIM = 15;
 
 onRealEngine("what a job with a full history costs", (f) => {
-  /** The average of several calls. */
+  /** Returns the average cost per call. */
   async function costOf(call: () => Promise<unknown>, times = 1) {
     await f.gateway.meter.reset();
     for (let i = 0; i < times; i++) await call();

@@ -5,7 +5,7 @@ import { BEGIN, cronClient, FINISH, fails, startRun } from "./client.ts";
 
 const occurrence = "2026-11-21T02:00:00Z";
 
-// The simulation adds random faults to whole scenes: tools/simulation/cron.
+// tools/simulation/cron injects random faults into complete scenarios.
 
 onEveryEngine("cron.run under faults", (f) => {
   it.each([
@@ -42,7 +42,7 @@ onEveryEngine("cron.run under faults", (f) => {
       await expect(run()).rejects.toMatchObject({ code: "unavailable" });
       expect(fn).not.toHaveBeenCalled();
       await Promise.all(work);
-      // A request that arrives after its withdrawal.
+      // Deliver the begin request after it was withdrawn.
       const late = network.requests.find(({ commands }) => BEGIN(commands, 0));
       network.clear();
       await f.deliver(late as NonNullable<typeof late>);

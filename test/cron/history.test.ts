@@ -15,7 +15,7 @@ onEveryEngine("cron history", (f) => {
     const { cron } = cronClient(f, { host: "first" });
     const other = cronClient(f, { host: "second" }).cron;
     const metadata = { region: "fra" };
-    // The text is cut before the half of a character.
+    // Truncation must not split a surrogate pair.
     const long = "x".repeat(1016);
     await expect(cron.run({ job, occurrence: "a", metadata }, fails(`${long}😀`))).rejects.toThrow();
     const running = await startRun(cron, { job, occurrence: "a" });
@@ -105,7 +105,6 @@ onEveryEngine("cron history", (f) => {
 
 onEveryEngine("the list of jobs", (f) => {
   const run = (job: string) => cronClient(f).cron.run({ job, occurrence: "a", overlap: "allow" }, () => 1);
-  /** Runs this many jobs and returns their names. */
   async function runAll(prefix: string, count: number): Promise<string[]> {
     await f.gateway.command("FLUSHALL");
     const names = Array.from({ length: count }, (_, i) => `${prefix}${String(i).padStart(3, "0")}`);
@@ -117,14 +116,14 @@ onEveryEngine("the list of jobs", (f) => {
   it("has all jobs on its first page, independent of the number of runs", async () => {
     const prefix = `${f.name()}-`;
     const names = await runAll(prefix, 60);
-    // The keys that 20,000 runs leave.
+    // Create the keys that 20,000 runs would leave.
     const remember =
       "for i = 1, 2000 do redis.call('HSET', KEYS[1] .. i, 'state', 'succeeded') redis.call('PEXPIRE', KEYS[1] .. i, 600000) end";
     for (const name of names.slice(0, 10))
       await f.gateway.command("EVAL", remember, "1", `holdfast:{cron:${name}}:at:`);
     const { cron } = cronClient(f);
     expect(namesOf((await cron.status({ prefix })).jobs)).toEqual(names);
-    // Scanning these keys takes several pages the first time, and none later.
+    // Only the first listing needs multiple pages to scan these keys.
     await allJobs(cron, prefix);
     const { jobs, pages } = await allJobs(cron, prefix);
     expect([namesOf(jobs), pages]).toEqual([names, 1]);

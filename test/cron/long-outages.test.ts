@@ -4,13 +4,15 @@ import { restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 
-// Outages that begin with the request that starts a job, and last longer than a job waits for its start.
+// These outages begin with a job's start request and last longer than the job waits to start.
 
 onEveryEngine("a job whose first reply is lost", (f) => {
-  /** A client whose first request is executed. Its reply and all requests of the next `outageMs` are lost. */
+  /**
+   * Creates a client whose first request executes, but loses that response and all requests for the next `outageMs`.
+   */
   async function connect(outageMs: number) {
     const healthy = createCron({ store: restStore({ url: f.gateway.url, token: TOKEN }) });
-    // Loads the scripts, so that the first request is the start.
+    // Load the scripts so the first request starts the job.
     await healthy.run({ job: f.name(), occurrence: "today" }, () => "done");
     let endsAt: number | undefined;
     const send = vi.fn<typeof fetch>(async (url, init) => {

@@ -13,7 +13,7 @@ import {
 } from "../../packages/sdk/cron/index.ts";
 import { expectMistake, expectThrownMistake, forbiddenFetch } from "../support/unsent.ts";
 
-// P12: a mistake fails before any request is sent, and the text says what is wrong.
+// P12: misuse fails with a descriptive error before any request is sent.
 
 const network = forbiddenFetch();
 const store = restStore({ url: "http://127.0.0.1:1", token: "token", fetch: network.fetch });

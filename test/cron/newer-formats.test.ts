@@ -71,7 +71,7 @@ onEveryEngine("records of a newer version of Holdfast", (f) => {
     const fn = vi.fn();
     await expect(cron.run({ job: newer, occurrence: at(0) }, fn)).rejects.toMatchObject(NEWER);
     expect(fn).not.toHaveBeenCalled();
-    // The occurrence's own record is readable, and says that it has succeeded.
+    // The occurrence's own record is readable and shows success.
     expect(await cron.run({ job: newer, occurrence: at(1) }, fn)).toMatchObject({ why: "succeeded" });
     await expect(cron.history(newer)).rejects.toMatchObject(NEWER);
     expect(await stored()).toEqual(before);

@@ -3,7 +3,7 @@ import { createLocks, HoldfastError, restStore, type Store } from "../../package
 import { createCron, createOnce } from "../../packages/sdk/cron/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 
-/** Longer than the few retries of a call that does not wait. */
+/** Long enough to exhaust the retries of a call that doesn't wait. */
 const OUTAGE_MS = 700;
 
 type Call = (store: Store, name: string, fn: () => string) => Promise<unknown>;
@@ -19,7 +19,7 @@ const CALLS: Record<string, Call> = {
 };
 
 onEveryEngine("a job or once", (f) => {
-  /** A store whose replies are lost for a while, from one of its requests on. */
+  /** Creates a store that loses responses for OUTAGE_MS, starting with request number `first`. */
   function failingFrom(first: number): Store {
     let requests = 0;
     let endsAt = 0;
@@ -36,7 +36,7 @@ onEveryEngine("a job or once", (f) => {
 
   describe.each(Object.entries(CALLS))("%s", (_, call) => {
     it("outlasts an outage, at whichever request it begins", async () => {
-      // Loads the scripts, so that each step is one request.
+      // Load the scripts so each step takes one request.
       await call(failingFrom(0), f.name(), () => "done");
       const fn = vi.fn(() => "done");
       const outcomes = await Promise.all([1, 2, 3, 4, 5].map((n) => call(failingFrom(n), f.name(), fn)));

@@ -8,7 +8,7 @@ import { KEY, type RunningService, startService } from "../client/service.ts";
 import { slowly } from "../once/clients.ts";
 import { gate } from "../support/order.ts";
 
-// The same jobs over the lock service, for handlers without the database's token.
+// Runs jobs through the lock service, for handlers without the database token.
 
 let service: RunningService;
 beforeAll(async () => {
@@ -42,7 +42,7 @@ describe("jobs over the lock service", () => {
     expect(ran).toMatchObject({ outcome: "ran", attempt: 1, recorded: true });
     const again = theirs.cron.run(options, () => expect.unreachable());
     expect(await again).toMatchObject({ outcome: "skipped", why: "succeeded", result: [1, "two"] });
-    // Clients of the database see the same.
+    // Direct database clients see the same history.
     const store = restStore({ url: service.gateway.url, token: "redis-token" });
     expect(await createCron({ store }).history(job)).toMatchObject([
       { state: "skipped", why: "succeeded" },
@@ -208,7 +208,7 @@ describe("jobs over the lock service", () => {
 });
 
 describe("a run over a client of the service", () => {
-  /** Resolves when the function has begun. */
+  /** Resolves once `work` starts. */
   async function begin(work: (signal: AbortSignal) => Promise<string>) {
     const [{ client }, key, begun] = [service.client(), service.name(), gate()];
     const once = createOnceOver({ commands: cronCommands(client), locks: client });

@@ -4,7 +4,7 @@ import type { Clock } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { cronClient, startRun } from "./client.ts";
 
-/** Node's timers count from the start of the event loop's turn, so they can fire before their time. */
+/** Node's timers count from the start of the event loop iteration, so they can fire early. */
 const earlyTimers: Clock = {
   ...systemClock,
   setTimeout: (fire, ms) => systemClock.setTimeout(fire, Math.max(ms - 3, 0)),

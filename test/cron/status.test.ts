@@ -27,7 +27,7 @@ onEveryEngine("the status of a job", (f) => {
     const job = f.name();
     const killed = cronClient(f, { clock: movableClock() });
     const limits = { ttlMs: 5000, lockAtMostForMs: 24 * HOUR_MS };
-    // With an earlier time, the job would have missed the current one.
+    // With an earlier occurrence, the current run would count as missed.
     const occurrence = hour(0);
     const run = await startRun(killed.cron, { job, occurrence, schedule: HOURLY, ...limits });
     run.outcome.catch(() => {});
@@ -41,7 +41,7 @@ onEveryEngine("the status of a job", (f) => {
     const abandoned = { state: "abandoned", latest: { state: "abandoned" } };
     expect(await statusOf(job)).toMatchObject(abandoned);
     expect(await cronClient(f).cron.look(job, occurrence)).toMatchObject({ state: "abandoned" });
-    // Later, the database has forgotten the lock.
+    // Simulate the lock record expiring.
     await f.gateway.command("DEL", `holdfast:{cron:${job}}`);
     const started = String(Date.now() - HOUR_MS);
     await f.gateway.command(
@@ -58,7 +58,7 @@ onEveryEngine("the status of a job", (f) => {
     const { locks } = f.client({ namespace: "elsewhere" });
     const { cron } = cronClient(f, { locks });
     const run = await startRun(cron, { job, occurrence: hour(1), schedule: HOURLY });
-    // The database would still know a lock that it had until a minute ago.
+    // Backdate the start by over a minute, since a more recent lock would still have a record.
     const task = `holdfast:{cron:${job}}:at:${hour(1).toISOString()}`;
     await f.gateway.command("HINCRBY", task, "started", "-61000");
     expect(await cron.look(job, hour(1))).toMatchObject({ state: "running" });

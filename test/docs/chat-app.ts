@@ -1,8 +1,8 @@
 import type { LanguageModel, UIMessage } from "ai";
 import { MockLanguageModelV4 } from "ai/test";
 
-// What a reader puts around the module of the chat guide, for Node and workerd alike. Its threads and the words of its
-// model come from a server of the test.
+// An app around the chat guide's module, for both Node and workerd. A test server provides the threads and model
+// output.
 
 interface Guide {
   answer(thread: object, message: UIMessage, model: LanguageModel): Promise<Response>;
@@ -35,7 +35,7 @@ function modelAt(url: string): LanguageModel {
   });
 }
 
-/** A request with a text is a message, and one without is the stop button. */
+/** A request with `text` sends a message. A request without it stops the run. */
 export function chatApp({ answer, stop }: Guide, backend: string) {
   return async (request: Request): Promise<Response> => {
     const { id, text } = (await request.json()) as { id: string; text?: string };

@@ -13,7 +13,7 @@ import { type RunningWorker, startWorkerd } from "../support/workerd.ts";
 import { chatApp } from "./chat-app.ts";
 import { modulesOf } from "./page-modules.ts";
 
-// The module of the chat guide, as printed, with the real AI SDK, over HTTP.
+// Runs the chat guide's module verbatim, with the real AI SDK, over HTTP.
 
 const PAGE = "docs/guides/chat.md";
 const { path, write } = modulesOf([PAGE]);
@@ -42,7 +42,7 @@ const inWorkerd: Start = async (env, backend) => {
 
 interface Thread {
   messages: UIMessage[];
-  /** The model's answers, which go on until the test ends them. */
+  /** Model responses, which stream until the test ends them. */
   readonly runs: ServerResponse[];
   failsOnce: string | undefined;
 }
@@ -216,7 +216,7 @@ onRealEngine("the chat guide", (f) => {
         },
       );
 
-    // A Worker is not told of its shutdown.
+    // Workers aren't notified of shutdown.
     if (start === inNode)
       it("saves what a run has written when its server shuts down", async () => {
         const source = `${readFileSync(path("chat.ts"), "utf8")}\nexport { locks };`;

@@ -11,12 +11,12 @@ import { paragraphsOf } from "../../tools/reference/comments.ts";
 import { readDefaults, type Value } from "../../tools/reference/defaults.ts";
 import { outline } from "../../tools/reference/outline.ts";
 
-// The defaults that the reference names, against those that the code fills in.
+// Compares documented defaults with the defaults in the code.
 
 const UNITS: Readonly<Record<string, number>> = { minute: 60_000, hour: 3_600_000, day: 86_400_000 };
 const VALUE =
   /(?:\b(\d[\d,]*(?:\.\d+)?)|\b(an?)(?= minute| hour| day))(?: (minute|hour|day))?|\b(true|false)\b|[`"]([^`"]+)[`"]/g;
-/** The text from a default that is a value. "Default: the key" is none. */
+/** Captures text starting at a literal default value. "Default: the key" doesn't match. */
 const DEFAULT =
   /\bdefault(?: is|:)? ((?:[\d`"]|true|false|an? (?:minute|hour|day)\b).*)|(\S+) \(the default\)/is;
 
@@ -42,7 +42,7 @@ const options = outline().flatMap(({ name: type, members }) =>
 
 it("a documented default is the one in the code, and the code has no other", () => {
   const compared = options.filter(({ documented, coded }) => documented.length > 0 && coded.length > 0);
-  // One for each way in which the code writes a default.
+  // One option for each way the code declares a default.
   expect(compared.map(({ name }) => name)).toEqual(
     expect.arrayContaining([
       ...["UseLockOptions.ttlMs", "CronRunOptions.throwOnFailure", "RequestOptions.release"],
@@ -54,7 +54,7 @@ it("a documented default is the one in the code, and the code has no other", () 
     ({ documented, coded }) =>
       !coded.includes(documented[0] as string) || coded.some((value) => !documented.includes(value)),
   );
-  // The code passes 0 for "by its recent runs".
+  // The code passes 0 to mean "based on recent runs".
   expect(wrong).toEqual([expect.objectContaining({ name: "CronRunOptions.missedAfterMs", coded: ["0"] })]);
 });
 

@@ -5,7 +5,7 @@ import { describe, expect, it, vi } from "vitest";
 import { blocksOf } from "./markdown.ts";
 import { createProject, PATIENCE, startWranglerDev } from "./wrangler-project.ts";
 
-// Follows the guide as printed, with the packed package under `wrangler dev`. snippets.test.ts checks its types.
+// Follows the guide verbatim, with the packed package under `wrangler dev`. snippets.test.ts checks its types.
 
 const PAGE = "docs/guides/durable-object.md";
 const page = await readFile(new URL(`../../${PAGE}`, import.meta.url), "utf8");
@@ -14,7 +14,7 @@ const shown = (path: string) => blocks.find(({ note }) => note === `first/${path
 const filesOf = (...paths: string[]) => Object.fromEntries(paths.map((path) => [path, shown(path)]));
 const execute = promisify(execFile);
 
-/** What a reader's `wrangler.toml` has before. */
+/** The user's existing `wrangler.toml`. */
 const OWN_TOML = 'name = "shop"\nmain = "src/index.ts"\ncompatibility_date = "2026-11-02"\n';
 const SECRET = "a-secret-of-this-test";
 const migration = /`(\{ "tag".*?)`/.exec(page)?.[1];
@@ -34,7 +34,7 @@ describe("the guide", { timeout: 120_000 }, () => {
     const deliver = async () => (await execute("sh", ["-ec", commands])).stdout;
     expect([await deliver(), await deliver()]).toEqual(["okReceived.", "okReceived."]);
 
-    // The log keeps its order, so it is complete when it shows a later event.
+    // The log is ordered, so it's complete once a later event appears.
     await fetch(`http://${host}`, { method: "POST", body: '{"id":"last"}' });
     await vi.waitFor(() => expect(log()).toContain('{"id":"last"}'), PATIENCE);
     expect(log().match(/sending the report|handling \S+|it has already succeeded/g)).toEqual([
@@ -46,7 +46,7 @@ describe("the guide", { timeout: 120_000 }, () => {
   });
 
   it("its route shows and repairs locks, jobs and keys, and only with the secret", async () => {
-    // A lock that is stuck, a key that runs until the route has been asked to forget it, and a key that fails.
+    // Sets up a stuck lock, a key that runs until the route is asked to forget it, and a failing key.
     const trouble = `
       const options = { store: durableObjectStore(env.HOLDFAST), waitUntil: (work) => ctx.waitUntil(work) };
       if (request.url.endsWith("/stuck"))
@@ -154,7 +154,7 @@ describe("the guide", { timeout: 120_000 }, () => {
         'import { createCron } from "holdfast/cron";\nimport { admin } from "./admin.ts";\n' +
         shown("src/index.ts")
           .replace("async fetch(request, env, ctx) {", `$& ${mount} ${controls}`)
-          // The first failure uses up the trigger's attempts.
+          // The first failure exhausts the trigger's attempts.
           .replace("sendReport(env), {", "$& attempts: 1,")
           .replace(/async function sendReport.*?\n}/s, report),
     });
@@ -165,7 +165,7 @@ describe("the guide", { timeout: 120_000 }, () => {
         headers: { authorization: `Bearer ${SECRET}` },
         body: JSON.stringify(body),
       });
-    /** Returns the type of the binding for each report that was sent since the last call. */
+    /** Returns the binding's type for each report sent since the last call. */
     const setMail = async (state: "up" | "down" | "slow") => (await post("mail", state)).json();
     async function fire(cron: string, occurrence: string) {
       const query = new URLSearchParams({ cron, time: String(Date.parse(occurrence)) });
@@ -204,7 +204,7 @@ describe("the guide", { timeout: 120_000 }, () => {
     await setMail("up");
     expect(await running).toBe(200);
 
-    // A second trigger of the same minute has an occurrence of its own.
+    // A second trigger in the same minute gets a separate occurrence.
     await setMail("down");
     expect(await fire(DAILY, second)).toBe(500);
     await setMail("up");
@@ -236,7 +236,7 @@ describe("the guide", { timeout: 120_000 }, () => {
       ...filesOf("holdfast/index.js", "holdfast/wrangler.jsonc"),
       "wrangler.jsonc": `{ "name": "shop", "compatibility_date": "2026-11-02", ${shown("binding.jsonc")} }`,
       "locks.js": shown("src/lib/server/locks.js").replace("cloudflare:workers", "./platform.js"),
-      // SvelteKit is too large to install for one route. Its development server gets the bindings in this way.
+      // SvelteKit is too large to install for one route. This is how its dev server gets bindings.
       "platform.js": `
         import { getPlatformProxy } from "wrangler";
         export const { env, dispose } = await getPlatformProxy();
@@ -299,7 +299,7 @@ describe("the guide", { timeout: 120_000 }, () => {
     });
     const { host } = await startWranglerDev(project);
     const call = async (path: string) => (await fetch(`http://${host}/${path}`)).json();
-    /** Sends twenty keys, and returns the number of the run that has answered each. */
+    /** Sends twenty keys and returns the run number that handled each. */
     const deliver = (deployment: string, batch: string) =>
       Promise.all(Array.from({ length: 20 }, (_, i) => call(`once/${deployment}/${batch}-${i}`)));
 

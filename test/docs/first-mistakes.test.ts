@@ -3,7 +3,7 @@ import { expect, it, vi } from "vitest";
 import { createLocks, type RestStoreOptions, restStore } from "../../packages/sdk/core/index.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
 
-// The usual mistakes of beginners. docs/reference/errors.md must explain the exact error texts.
+// docs/reference/errors.md must explain the exact error messages for common beginner mistakes.
 
 const page = await readFile(new URL("../../docs/reference/errors.md", import.meta.url), "utf8");
 const table = page.split("\n\n").find((part) => part.includes("| `found no database` |")) ?? "";

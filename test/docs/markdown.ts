@@ -1,25 +1,25 @@
-/** A code block that a comment, which readers do not see, hands to the tests. */
+/** A code block marked for testing by an HTML comment. */
 export interface Block {
-  /** The Markdown file, relative to the repository's root. */
+  /** The Markdown file, relative to the repository root. */
   readonly document: string;
-  /** The line number of its first line of code, from 1. */
+  /** The 1-based line number where the code starts. */
   readonly line: number;
-  /** What the comment says: the text that a snippet must print, or the path of a file. */
+  /** The comment's argument: a snippet's expected output or a file path. */
   readonly note: string;
   readonly language: string;
   readonly code: string;
 }
 
 const MARKED = {
-  /** A snippet that runs. */
+  /** A runnable snippet. */
   test: /^<!-- test(?: prints: (.+))? -->\n```(ts|js|sh)\n([\s\S]*?)^```$/gm,
-  /** A file for readers to copy. Its first folder is the app that it belongs to. */
+  /** A file for readers to copy. Its top-level folder identifies the app. */
   app: /^<!-- app: (\S+\/\S+) -->\n```(\w+)\n([\s\S]*?)^```$/gm,
-  /** An excerpt of a file of this repository. */
+  /** An excerpt from a repository file. */
   file: /^<!-- file: (\S+\/\S+) -->\n```(\w+)\n([\s\S]*?)^```$/gm,
 };
 
-/** @throws Error for a comment that is not directly above a code block, since that block would stay untested. */
+/** @throws Error if a comment isn't directly above a code block, since that block would go untested. */
 export function blocksOf(mark: keyof typeof MARKED, document: string, markdown: string): Block[] {
   const blocks = [...markdown.matchAll(MARKED[mark])].map(
     ({ index, 1: note = "", 2: language = "", 3: code = "" }) => {
@@ -32,7 +32,7 @@ export function blocksOf(mark: keyof typeof MARKED, document: string, markdown: 
   return blocks;
 }
 
-/** The libraries that a page tells its readers to install, besides the package itself. */
+/** Returns the libraries a page tells readers to install, other than Holdfast. */
 export function librariesOf(markdown: string): string[] {
   const named = [...markdown.matchAll(/\bnpm install ([^\n`#(&<]+)/g)].flatMap(([, names = ""]) =>
     names.split(/\s+/),
@@ -42,7 +42,7 @@ export function librariesOf(markdown: string): string[] {
   );
 }
 
-/** The paths of the examples' code that a page links. */
+/** Returns the example files a page links to. */
 export function examplesOf(markdown: string): string[] {
   return [...markdown.matchAll(/\]\((?:\.\.\/)+(examples\/[^)]+\.ts)\)/g)].map(([, path = ""]) => path);
 }

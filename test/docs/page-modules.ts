@@ -4,8 +4,8 @@ import { afterAll } from "vitest";
 import { blocksOf } from "./markdown.ts";
 
 /**
- * Writes the modules that pages show below `<!-- app: … -->` into a folder in which they find the package, for the tests
- * of a file. snippets.test.ts checks their types.
+ * Writes the modules marked `<!-- app: … -->` to a per-test-file folder where they can import Holdfast.
+ * snippets.test.ts checks their types.
  */
 export function modulesOf(pages: readonly string[]) {
   const folder = mkdtempSync(join(import.meta.dirname, ".snippets-"));

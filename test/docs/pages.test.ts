@@ -13,7 +13,7 @@ const pages = globSync(["*.md", "docs/**/*.md", "{packages,apps}/*/README.md", "
   cwd: ROOT,
 });
 
-/** The anchors that GitHub creates for the headings of a page. */
+/** Returns the anchors GitHub generates for a page's headings. */
 async function anchorsOf(page: string): Promise<Set<string>> {
   const text = (await readFile(join(ROOT, page), "utf8")).replace(/^ *(`{3,})[\s\S]*?^ *\1$/gm, "");
   const anchors = new Set<string>();
@@ -58,7 +58,7 @@ it("no page has an empty block where a measurement writes its results", () => {
   expect(empty).toEqual([]);
 });
 
-/** These pages are installed without the sources, so they name them instead of linking them. */
+/** These pages ship without the source files, so they mention paths instead of linking to them. */
 const namingSources = ["benchmarks", "checking", "quorum-tokens"].map(
   (page) => `docs/maintainers/${page}.md`,
 );

@@ -2,20 +2,20 @@ import { join, relative } from "node:path";
 import ts from "typescript-api";
 import { ENTRIES } from "../../scripts/package/entries.ts";
 
-/** An export of the package, or a member of one, that is not deprecated. */
+/** A non-deprecated package export or one of its members. */
 export interface PublicName {
-  /** `createLocks`, or `RequestOptions.ttlMs`. */
+  /** For example, `createLocks` or `RequestOptions.ttlMs`. */
   readonly name: string;
-  /** Whether it has to explain itself: all but the fields of results, which the comment of their type may describe. */
+  /** True except for result fields, which can be described in their type's comment. */
   readonly needsComment: boolean;
   readonly hasComment: boolean;
-  /** The file and line of its declaration. */
+  /** The declaration's file and line. */
   readonly place: string;
 }
 
 const ROOT = join(import.meta.dirname, "../..");
 
-/** Reads the public names of all entries from their sources. */
+/** Reads every entry point's public names from source. */
 export function readPublicApi(): PublicName[] {
   const files = Object.values(ENTRIES).map((file) => join(ROOT, "packages", file));
   const program = ts.createProgram(files, {
@@ -28,7 +28,7 @@ export function readPublicApi(): PublicName[] {
   });
   const checker = program.getTypeChecker();
 
-  /** Follows exports to their declaration. `undefined` if one on the way is deprecated. */
+  /** Resolves re-exports to their declaration. Returns `undefined` if any step is deprecated or internal. */
   function declared(symbol: ts.Symbol | undefined): ts.Symbol | undefined {
     if (!symbol || isDeprecated(symbol) || isInternal(symbol)) return undefined;
     return symbol.flags & ts.SymbolFlags.Alias ? declared(checker.getImmediateAliasedSymbol(symbol)) : symbol;
@@ -51,7 +51,7 @@ export function readPublicApi(): PublicName[] {
       .filter((member) => declared(member) && /^[a-z]/i.test(member.name))
       .flatMap((member) => {
         const value = checker.getTypeOfSymbol(member).getNonNullableType();
-        // `store?: undefined` is no option. It only excludes one from a member of a union.
+        // `store?: undefined` isn't an option. It only excludes `store` from a union member.
         if (value.flags & ts.TypeFlags.Never) return [];
         const isMethod = value.getCallSignatures().length > 0;
         return describe(`${owner}.${member.name}`, member, isMethod || owner.endsWith("Options"));
@@ -72,7 +72,7 @@ function isDeprecated({ declarations = [] }: ts.Symbol): boolean {
   return declarations.length > 0 && declarations.every((node) => ts.getJSDocDeprecatedTag(node));
 }
 
-/** The reference leaves these out. */
+/** The API reference omits internal symbols. */
 function isInternal(symbol: ts.Symbol): boolean {
   return symbol.getJsDocTags().some(({ name }) => name === "internal");
 }

@@ -10,13 +10,13 @@ import type { Block } from "./markdown.ts";
 
 const TOKEN = "local-token";
 const LIMIT_MS = 30_000;
-/** A reader's shell keeps the variables that an earlier block exported. */
+/** Preserves exported variables between blocks, as a reader's shell would. */
 const IN_ONE_SHELL = 'touch exports; . ./exports; . "$0"; export -p > exports';
 
-/** A reader's machine for the tests of a file: the gateway, the lock service and a Redis server that pages assume. */
+/** Starts the gateway, lock service, and Redis server that the docs assume, once per test file. */
 export function useReader() {
   const stack = new AsyncDisposableStack();
-  /** Where the servers run that documents show at their standard ports, which may be in use on this machine. */
+  /** Maps documented ports, which may be in use on this machine, to the test servers. */
   const hosts: Record<string, string> = {};
   let gateway: Gateway;
 
@@ -57,13 +57,12 @@ export function useReader() {
 
   return {
     execute,
-    /** The variables of the reader's database. */
+    /** The database's environment variables. */
     variables,
-    /** Sends a command to the reader's database. */
     command: (name: string) => gateway.command(name),
-    /** The text of a snippet's file. */
+    /** Returns the file contents for a snippet. */
     textOf({ language, line, code }: Block): string {
-      // Blank lines, so that errors have the line numbers of the document.
+      // Pad with blank lines so error line numbers match the document.
       const lead = language === "sh" ? "" : "\n".repeat(line - 1);
       const withKey = code.replaceAll("<your key>", TOKEN);
       return (
@@ -71,7 +70,6 @@ export function useReader() {
         withKey.replaceAll(/\b(?:127\.0\.0\.1|localhost):(\d+)\b/g, (host, port) => hosts[port] ?? host)
       );
     },
-    /** Runs the file of a snippet in its folder. */
     run: (snippet: Block, folder: string): Promise<string> =>
       snippet.language === "sh"
         ? execute("bash", ["-euo", "pipefail", "-c", IN_ONE_SHELL, join(folder, fileOf(snippet))], folder)
@@ -79,7 +77,6 @@ export function useReader() {
   };
 }
 
-/** The name of a snippet's file. */
 export function fileOf({ document, line, language }: Block): string {
   return `${document.replaceAll("/", "-")}-${line}.${language === "js" ? "mjs" : language}`;
 }

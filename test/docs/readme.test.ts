@@ -6,7 +6,7 @@ const numbersIn = (text: string) =>
   (text.match(/\d[\d,.]*/g) ?? []).map((found) => Number(found.replaceAll(",", "")));
 const figuresOf = (row: string) => row.split("|").slice(2, -1).map(numbersIn);
 
-/** The figures in each cell of a row, in the first table of the benchmarks after this text. */
+/** Returns the numbers in each cell of `row`, from the first benchmark table after the text `table`. */
 function measured(table: string, row: string): number[][] {
   const lines = read("docs/maintainers/benchmarks.md").split(table)[1]?.split("\n") ?? [];
   return figuresOf(lines.find((line) => line.startsWith(`| ${row}`)) ?? "");

@@ -5,7 +5,7 @@ import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { modulesOf } from "./page-modules.ts";
 
-// The modules that the guides show, as printed, under virtual time. Those for Workers are in worker-recipes.test.ts.
+// Runs the guides' modules verbatim under virtual time. worker-recipes.test.ts covers the Workers modules.
 
 const GUIDES = [
   "token-refresh",
@@ -24,7 +24,7 @@ const HOUR_MS = 3_600_000;
 onEveryEngine("recipes", (f) => {
   let loads = 0;
   const load = (recipe: string) => loadFile(path(recipe));
-  /** Loads a module as another process would, with the database in its variables. */
+  /** Loads a module as a separate process would, with database credentials in the environment. */
   function loadFile(file: string) {
     vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
     vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
@@ -32,7 +32,7 @@ onEveryEngine("recipes", (f) => {
     return import(`${file}?process=${++loads}`);
   }
 
-  /** Lets no request through until the returned function is called. */
+  /** Drops all requests until the returned function is called. */
   function startOutage(): () => void {
     f.gateway.faults.inject({ action: "drop-request", times: Number.POSITIVE_INFINITY });
     onTestFinished(() => f.gateway.faults.clear());
@@ -143,7 +143,7 @@ onEveryEngine("recipes", (f) => {
 
   it("each device of a user keeps its own session, and a request with the old cookie gets the new one", async () => {
     const processes = [await load("cookie-token.ts"), await load("cookie-token.ts")];
-    // Hashing takes real time, for which virtual time does not wait.
+    // Hashing takes real time, which virtual time doesn't wait for.
     const digest = vi.spyOn(crypto.subtle, "digest");
     digest.mockImplementation(
       async (_, data) => Uint8Array.from(hash("sha256", data as Uint8Array, "buffer")).buffer,

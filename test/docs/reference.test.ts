@@ -21,14 +21,14 @@ it("every public name, method and option has JSDoc", () => {
   expect(checked.map(({ name }) => name)).toEqual(
     expect.arrayContaining(["createLocks", "Election.observe", "RequestOptions.ttlMs"]),
   );
-  // A member that several types inherit is named once.
+  // Report a member only once, even if multiple types inherit it.
   expect([...new Map(missing.map(({ place, name }) => [place, `${place} ${name}`])).values()]).toEqual([]);
 });
 
 it("has every public name, method and option", () => {
   const pages = globSync("docs/reference/api/*.md", { cwd: ROOT }).map(read).join("\n");
   const described = new Set([...pages.matchAll(/^(?:### |- )`+ ?(?:\w+\.)?(\w+)/gm)].map(([, name]) => name));
-  // The members of a union or an intersection stand in its code.
+  // Union and intersection members appear in the type's code block.
   for (const [, name] of pages.matchAll(/^ +(\w+)[?(:]/gm)) described.add(name);
   const missing = api.filter(
     ({ name, needsComment }) => needsComment && !described.has(name.split(".").at(-1)),

@@ -9,8 +9,8 @@ import { type Block, blocksOf, examplesOf, librariesOf } from "./markdown.ts";
 import { fileOf, useReader } from "./reader.ts";
 import { CLOUDFLARE_PLUGIN, RUNNERS } from "./test-runners.ts";
 
-// Compiles the code of each page and the examples that it links, and runs its snippets, in an empty folder with the packed
-// package and what the page tells readers to install.
+// Compiles each page's code and linked examples, and runs its snippets. Each page gets a fresh folder with the packed
+// package and the libraries it tells readers to install.
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const reader = useReader();
@@ -36,7 +36,7 @@ describe("snippets", { timeout: 60_000 }, () => {
     let folder: string;
     beforeAll(async () => {
       folder = await folderOf(snippets, files, libraries);
-      // Within a page, a snippet may use data of earlier ones, as for a reader.
+      // Snippets on the same page share data, as they would for a reader.
       await reader.command("FLUSHALL");
     });
     afterAll(() => rm(folder, { recursive: true, force: true }));
@@ -68,7 +68,7 @@ describe("snippets", { timeout: 60_000 }, () => {
 const STRICT = { strict: true, exactOptionalPropertyTypes: true, target: "ES2022", noEmit: true };
 const LIB = ["ES2024", "ESNext.Disposable"];
 const BUNDLED = { ...STRICT, module: "Preserve", lib: LIB };
-/** Readers' compiler options, by the library that gives a page its platform. Some libraries' own types have errors. */
+/** Compiler options, keyed by the library that identifies a page's platform. Some libraries' own types have errors. */
 const OPTIONS = {
   "@types/node": {
     ...STRICT,
@@ -91,7 +91,7 @@ const GENERATED_TYPES = `declare module "$app/env/private" {
 declare function defineEventHandler<Result>(handler: () => Result): () => Result;
 `;
 
-/** A project with the snippets and files of a page, and the packages that the page installs. */
+/** Creates a project with a page's snippets, files, and dependencies. */
 async function folderOf(
   snippets: readonly Block[],
   files: ReadonlyMap<string, string>,

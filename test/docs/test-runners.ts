@@ -5,15 +5,15 @@ import { promisify } from "node:util";
 import { installedPath } from "../support/installed.ts";
 
 /**
- * Prepares the app in a folder, and returns Node's arguments to run its tests. `variables` name a database that the tests
- * must not touch.
+ * Prepares the app in `folder` and returns the Node arguments that run its tests. `variables` points to a database the
+ * tests must not touch.
  */
 type Runner = (folder: string, variables: Readonly<Record<string, string>>) => Promise<string[]>;
 
-/** Not in the workspace, since nothing else needs it: its runner installs it. */
+/** Installed by its runner rather than the workspace, since nothing else needs it. */
 export const CLOUDFLARE_PLUGIN = "@cloudflare/vitest-plugin";
 
-/** The apps of pages whose tests are run, by the name of their folder. Each gets the files that its page leaves out. */
+/** Runners for the docs' sample apps, keyed by folder name. Each adds the files its page omits. */
 export const RUNNERS: Readonly<Record<string, Runner>> = {
   vitest: async () => [await vitest(), "run"],
 
@@ -60,7 +60,7 @@ import { restStore } from "holdfast";
 export const store = restStore({ env });
 `;
 
-/** Without its lock, two requests at a time would both answer 1. */
+/** Without the lock, two concurrent requests would both return 1. */
 const WORKER = `
 import { waitUntil } from "cloudflare:workers";
 import { createLocks } from "holdfast";

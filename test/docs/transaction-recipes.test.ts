@@ -4,7 +4,7 @@ import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { blocksOf } from "./markdown.ts";
 import { modulesOf } from "./page-modules.ts";
 
-// People copy examples from several pages into one application, so these run beside each other, as printed.
+// People copy examples from multiple pages into one app, so these run together, verbatim.
 
 const { write } = modulesOf([]);
 
@@ -14,7 +14,7 @@ function blocksIn(guide: string) {
   return [...blocksOf("test", page, text), ...blocksOf("app", page, text)];
 }
 
-/** The snippet of a guide that defines this function, as a module that exports it. */
+/** Writes the guide's snippet that defines `name` as a module that exports it. */
 function moduleWith(guide: string, name: string): string {
   const snippet = blocksIn(guide).find(({ code }) => code.includes(`function ${name}(`));
   if (!snippet) throw new Error(`${guide}.md has no function ${name}`);

@@ -2,7 +2,8 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { modulesOf } from "./page-modules.ts";
 
-// The recipe for Workflows where it takes minutes, under virtual time. worker-recipes.test.ts runs it in workerd.
+// Runs the Workflows recipe's minutes-long scenarios under virtual time. worker-recipes.test.ts runs the recipe in
+// workerd.
 
 const { path } = modulesOf(["docs/guides/workflow-lock.md"]);
 const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
@@ -13,7 +14,7 @@ interface StepConfig {
 }
 type Work = () => Promise<unknown>;
 
-/** Repeats a step that fails, by default as Cloudflare does. */
+/** Retries a failed step, using Cloudflare's defaults unless overridden. */
 const step = {
   async do(_name: string, ...rest: [Work] | [StepConfig, Work]) {
     const [{ retries = { limit: 5, delay: 10_000 } }, work] = rest.length === 1 ? [{}, ...rest] : rest;
@@ -30,7 +31,7 @@ const step = {
 onEveryEngine("a Workflow", (f) => {
   let loads = 0;
   let subrequests = 0;
-  /** Returns the importer's answers, which are `statuses` and then 200. */
+  /** Returns the importer's response statuses: `statuses`, then 200. */
   async function runImport(instanceId: string, statuses: number[] = [], steps = step): Promise<number[]> {
     const env = { UPSTASH_REDIS_REST_URL: f.gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN };
     vi.doMock("cloudflare:workers", () => ({ env, waitUntil() {}, WorkflowEntrypoint: class {} }));

@@ -8,7 +8,7 @@ import { installedPath, installPackage, userEnvironment } from "../support/insta
 
 export const PATIENCE = { timeout: 50_000 };
 
-/** Wrangler then asks no server for anything. */
+/** Keeps Wrangler offline. */
 const OFFLINE = {
   WRANGLER_SEND_METRICS: "false",
   WRANGLER_WRITE_LOGS: "false",
@@ -16,7 +16,7 @@ const OFFLINE = {
   CLOUDFLARE_CF_FETCH_ENABLED: "false",
 };
 
-/** A reader's project with these files and the packed package. It lasts until the test has finished. */
+/** Creates a project with these files and the packed package. It's deleted after the test. */
 export async function createProject(files: Readonly<Record<string, string>>) {
   const cwd = await realpath(await mkdtemp(join(tmpdir(), "holdfast-guide-")));
   onTestFinished(() => rm(cwd, { recursive: true, force: true }));
@@ -25,7 +25,7 @@ export async function createProject(files: Readonly<Record<string, string>>) {
     await mkdir(dirname(join(cwd, path)), { recursive: true });
     await writeFile(join(cwd, path), text);
   }
-  // With a registry of its own, it finds no other project's Workers.
+  // A separate registry hides other projects' Workers.
   const env = {
     ...userEnvironment(),
     ...OFFLINE,
@@ -37,7 +37,7 @@ export async function createProject(files: Readonly<Record<string, string>>) {
 
 export type Project = Awaited<ReturnType<typeof createProject>>;
 
-/** Runs until the test has finished. */
+/** Runs until the test finishes. */
 export async function startWranglerDev(project: Project, ...options: string[]) {
   const wrangler = join(await installedPath("wrangler"), "bin/wrangler.js");
   const args = [wrangler, "dev", "--ip", "127.0.0.1", "--port", "0", "--inspector-port", "0", ...options];

@@ -49,7 +49,7 @@ function instructionsOf(file: string): [instruction: string, rest: string][] {
   return [...text.matchAll(/^(\S+) (.*)$/gm)].map(([, instruction = "", rest = ""]) => [instruction, rest]);
 }
 
-/** What Docker does, with a folder for each stage and the programs of this machine. */
+/** Emulates a Docker instruction, using one folder per stage and this machine's executables. */
 function toShell([instruction, rest]: [string, string]): string {
   switch (instruction) {
     case "FROM": {

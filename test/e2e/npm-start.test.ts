@@ -10,7 +10,7 @@ import { freshClone, startRun, withNode } from "./start-run.ts";
 
 const LIMIT_MS = 120_000;
 const FIRST_GRANT = "   1  ";
-/** The oldest one that users may have. */
+/** The oldest supported Node version. */
 const node = npmNodeFile(20);
 const skip = !existsSync(node) && !process.env.CI;
 
@@ -32,7 +32,7 @@ describe("npm start in a fresh clone", { timeout: LIMIT_MS, skip }, () => {
     const terminal = { cwd: clone.folder, env: withNode(node), timeout: 30_000 };
     const paste = async (command: string) =>
       (await promisify(execFile)("bash", ["-c", command], terminal)).stdout;
-    // Installing and building have a deadline of their own.
+    // Installing and building get a separate timeout.
     await run.says("Starting");
     await run.says("Ctrl-C ends all of it.");
     const output = run.output();

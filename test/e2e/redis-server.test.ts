@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { bringRedisServer } from "../../scripts/programs/redis-server.ts";
 
-// What `npm start` and `npm test` do on a machine that has neither a Redis nor an installer for conda-forge.
+// Tests `npm start` and `npm test` on a machine without Redis or a conda-forge installer.
 
 function useBareMachine(programs: readonly string[]): string {
   const folder = mkdtempSync(join(tmpdir(), "holdfast's machine-"));

@@ -11,7 +11,7 @@ import { descendants, isListening, type Process, runningProcesses } from "../sup
 export const ROOT: string = fileURLToPath(new URL("../..", import.meta.url));
 const GONE = { timeout: 15_000, interval: 50 };
 
-/** A user's environment with this Node, not the workspace's. */
+/** An environment that uses the given Node instead of the workspace's. */
 export const withNode = (node: string): NodeJS.ProcessEnv => ({
   ...process.env,
   PATH: `${dirname(node)}:${process.env.PATH}`,
@@ -19,9 +19,9 @@ export const withNode = (node: string): NodeJS.ProcessEnv => ({
 });
 
 /**
- * Runs `npm start` as in a terminal, as the leader of a process group.
+ * Runs `npm start` as a process group leader, as a terminal would.
  *
- * @param options - A clone of this repository, the path of a Node, and its ports. Default: free ones.
+ * @param options - A repository clone, the Node executable's path, and ports (default: free ports).
  */
 export async function startRun(
   args: readonly string[],
@@ -41,7 +41,7 @@ export async function startRun(
   const closed = once(child, "close");
   const pid = child.pid ?? Number.NaN;
   let seen: Process[] = [];
-  // Known descendants, and processes of its group or with the Worker's port that started since.
+  // Finds known descendants, plus newer processes that share the group or mention the Worker's port.
   const left = () =>
     runningProcesses().filter(
       (running) =>
@@ -54,7 +54,7 @@ export async function startRun(
     gatewayPort,
     workerPort,
     output: () => output,
-    /** Waits until the output contains this text. `expectNothingLeft` checks the descendants that it has then. */
+    /** Waits until the output contains `text`, then records the descendant processes for `expectNothingLeft`. */
     says: async (text: string) => {
       const isOver = () => output.includes(text) || hasEnded(child);
       await vi.waitUntil(isOver, { timeout: 90_000, interval: 20 }).catch(() => {});
@@ -63,7 +63,7 @@ export async function startRun(
     },
     /** Sends a signal to the whole group, as the terminal does on Ctrl-C. */
     signalGroup: (signal: NodeJS.Signals) => process.kill(-pid, signal),
-    /** Waits for its end, with this exit code or signal. */
+    /** Waits for the process to exit with this code or signal. */
     endsWith: async (outcome: number | NodeJS.Signals) => {
       await vi.waitFor(() => expect(hasEnded(child), `still runs; it said:\n${output}`).toBe(true), {
         timeout: 60_000,
@@ -72,13 +72,13 @@ export async function startRun(
       await closed;
       expect(child.exitCode ?? child.signalCode, output).toBe(outcome);
     },
-    /** Waits until all of its processes have ended and the ports are closed. */
+    /** Waits until all processes exit and the ports close. */
     expectNothingLeft: async () => {
       await vi.waitFor(() => expect(left()).toEqual([]), GONE);
       for (const port of [gatewayPort, workerPort])
         await vi.waitFor(async () => expect(await isListening(port)).toBe(false), GONE);
     },
-    // If a test fails, end the remaining processes.
+    // Kill any processes left by a failed test.
     [Symbol.asyncDispose]: async () => {
       if (!hasEnded(child)) seen = descendants(pid);
       for (const { pid } of left()) endQuietly(pid);
@@ -98,8 +98,8 @@ function endQuietly(pid: number): void {
 }
 
 /**
- * Copies this repository without installed packages, and without the files that match one of the patterns. Outside of
- * it, since Node also looks for packages in the folders above.
+ * Copies the repository, excluding installed packages and files matching `ignored`. The copy lives outside the
+ * repository because Node also resolves packages from parent folders.
  */
 export function freshClone(ignored: readonly string[] = []) {
   const folder = mkdtempSync(join(tmpdir(), "holdfast-clone-"));

@@ -81,7 +81,7 @@ onEveryEngine("latch: opening", (f) => {
 const isScript = (commands: readonly (readonly string[])[]) => commands[0]?.[0]?.startsWith("EVAL") === true;
 
 onEveryEngine("latch: P3 and P9", (f) => {
-  /** A client whose store already has the latch script, so that each call is one request. */
+  /** Creates a client with the latch script already loaded, so each call takes one request. */
   async function warm(): Promise<Client> {
     const client = await f.warmClient();
     await client.locks.latch(f.name(), { count: 1 }).remaining();

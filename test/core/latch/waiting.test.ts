@@ -122,7 +122,7 @@ onEveryEngine("latch: waiting", (f) => {
   });
 });
 
-/** The pauses between the polls of one waiter for a closed latch, in ten minutes. */
+/** Measures the intervals between a waiter's polls on a closed latch, over `ms`. */
 async function pauses(
   left: number,
   keepMs: number,

@@ -7,14 +7,15 @@ import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { movableClock, onEveryEngine } from "../../support/fixture.ts";
 import { gate } from "../../support/order.ts";
 
-// Grants that arrive together start their work one after the other. Here each blocks the thread for a part of the TTL.
+// When grants arrive together, their callbacks start sequentially. Here, each callback blocks the thread for part of
+// the TTL.
 
 const TTL_MS = 30_000;
 const NAMES = ["a", "b", "c", "d", "e", "f"];
 
 type Run = (name: string, work: (lease: Lease) => void) => Promise<unknown>;
 
-/** The memory store answers all requests of one moment together. */
+/** The memory store responds to simultaneous requests together. */
 const createOptions = (clock: Clock) => ({ clock, store: memoryStore({ clock }) });
 
 const CALLS: Record<string, (clock: Clock) => Run> = {
@@ -95,7 +96,7 @@ it("P14 the retry of a job does not begin if another one has blocked the thread 
   const commands = storeCommands(store);
   const [bothAsked, retried] = [gate(), [] as string[]];
   let retries = 0;
-  /** The replies to the retries arrive together. */
+  /** Delays the responses to the retries so they arrive together. */
   async function begin(...request: Parameters<typeof commands.begin>) {
     const reply = await commands.begin(...request);
     if (request[0].round === 1) return reply;

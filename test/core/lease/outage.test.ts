@@ -85,7 +85,7 @@ onEveryEngine("P15 a renewed lease", (fixture) => {
         return fetch(...request);
       },
     });
-    // Like the client of the lock service, it needs a request for each cleanup.
+    // Like the lock service client, this client needs one request per cleanup.
     const commands = { ...storeConnection(store, "holdfast").commands, cancelAll: undefined };
     const locks = createLocksOver({ commands });
     const lease = await locks.acquire(fixture.name(), { ttlMs: 10_000, renew: true });

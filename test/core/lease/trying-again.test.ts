@@ -12,13 +12,13 @@ const FAILOVER: FetchFault = {
   error: "READONLY Writes are temporarily rejected",
 };
 
-/** Lets every request fail for `ms` from now. */
+/** Fails every request for the next `ms`. */
 function outage(network: { fail(fault: FetchFault): unknown }, fault: FetchFault, ms: number): void {
   const until = performance.now() + ms;
   network.fail({ ...fault, times: Number.POSITIVE_INFINITY, when: () => performance.now() < until });
 }
 
-/** Each calls `fail` right before the request that must outlast the outage. */
+/** Each function calls `fail` just before the request that must survive the outage. */
 const calls: Record<string, (locks: Locks, name: string, fail: () => void) => Promise<unknown>> = {
   acquire(locks, name, fail) {
     fail();

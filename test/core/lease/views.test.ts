@@ -146,7 +146,7 @@ onEveryEngine("a conversion", (fixture) => {
     async (convert) => {
       for (const locks of [fixture.client().locks, createLocks({ store: memoryStore() })]) {
         const lease = await locks.acquire(fixture.name());
-        // Only the store knows the kind: JSON without one may also be that of an old read/write lease.
+        // Only the store knows the lock kind, because JSON without a kind could also be an old read/write lease.
         const adopted = locks.adopt(lease.toJSON());
         const converting = locks.readWrite(lease.name)[convert](adopted);
         await expect(converting).rejects.toMatchObject({ code: "kind-mismatch", lock: lease.name });

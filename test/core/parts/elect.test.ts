@@ -8,7 +8,7 @@ import type { Reply, Store } from "../../../packages/sdk/core/store/store.ts";
 
 type Answer = (owner: string) => Promise<Reply> | Reply;
 
-/** A node with prepared answers. It withdraws votes, and fails to tell its membership. */
+/** A node with canned responses. Vote withdrawals succeed, and membership queries fail. */
 interface Scripted {
   readonly vote?: Answer;
   readonly raise?: Answer;
@@ -16,7 +16,6 @@ interface Scripted {
 
 const never = () => new Promise<Reply>(() => {});
 
-/** An answer that comes when `send` is called. */
 function late() {
   let send: (reply: Reply) => void = () => {};
   const reply = new Promise<Reply>((resolve) => {
@@ -52,7 +51,7 @@ function take(nodes: readonly Scripted[], options: QuorumOptions = {}, signal?: 
   return commands.acquire(mutex("a"), claim, { ...UNQUEUED, ttlMs: 1000 }, "try", 0, { signal });
 }
 
-/** Waits until promises that need no timer have settled. */
+/** Flushes promises that don't depend on a timer. */
 const settled = (clock: ManualClock) => clock.advance(0);
 
 it("counts once a majority has the greatest token on record, and no sooner", async () => {

@@ -3,7 +3,7 @@ import { manualClock } from "../../../packages/dev/testing/index.ts";
 import { repeatFor, type TryOutcome, withRetries } from "../../../packages/sdk/core/store/retry.ts";
 import type { RunOptions } from "../../../packages/sdk/core/store/store.ts";
 
-// test/properties/retries.test.ts checks pauses and time limits for any policy.
+// test/properties/retries.test.ts checks backoff and timeouts for arbitrary policies.
 
 const POLICY = { retries: 3, minDelayMs: 50, maxDelayMs: 1000 };
 const cause = new Error("connection reset");
@@ -22,7 +22,7 @@ it("gives each try twice the time of the one before, up to the store's timeout, 
   expect(limits).toEqual([500, 1000, 1500, 1500]);
 });
 
-/** Repeats a failure until the rule gives up. Returns the number of tries, and when it gave up. */
+/** Fails every attempt until the retry policy gives up. Returns the attempt count and when it gave up. */
 async function giveUpOn(failure: TryOutcome<string>, options: RunOptions, policy = POLICY) {
   const clock = manualClock();
   let tries = 0;

@@ -4,7 +4,7 @@ import { instant, sleep } from "../../../packages/sdk/core/clock.ts";
 import { createServerClock } from "../../../packages/sdk/core/queue/server-clock.ts";
 import { WakeUps } from "../../../packages/sdk/core/queue/wake-ups.ts";
 
-// test/properties/wake-up-messages.test.ts checks the deadlines with any delays and clock faults.
+// test/properties/wake-up-messages.test.ts checks deadlines under arbitrary delays and clock faults.
 
 it("a stream that opens after it was closed is not open", async () => {
   const clock = manualClock();

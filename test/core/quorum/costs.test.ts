@@ -4,7 +4,7 @@ import { onNodes, type QuorumClient } from "./support/nodes.ts";
 
 const page = readFileSync(new URL("../../../docs/guides/quorum.md", import.meta.url), "utf8");
 
-/** The cells of a row in the table of costs: rounds, then requests and billed commands to acquire, extend and release. */
+/** Reads a row of the cost table: rounds, then requests and billed commands for acquire, extend, and release. */
 function documented(row: string): string[] {
   const line = page.split("\n").find((text) => text.startsWith(`| ${row} |`)) ?? "";
   return line
@@ -39,7 +39,7 @@ for (const count of [3, 5])
       expect(measured).toEqual(cells);
     });
 
-    /** Waits until no more requests arrive. Returns what all nodes together have served since the last call. */
+    /** Waits until requests stop arriving. Returns totals across all nodes since the last call. */
     async function settled({ networks }: QuorumClient): Promise<{ requests: number; billed: number }> {
       let last = -1;
       for (;;) {

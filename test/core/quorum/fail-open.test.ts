@@ -5,11 +5,11 @@ import { onNodes } from "./support/nodes.ts";
 
 captureWarnings();
 
-/** Leaves a slow machine time for the requests that must succeed. */
+/** Gives the requests that must succeed enough time on a slow machine. */
 const PATIENT = { answerWithinMs: 15_000, waitMs: 0 };
 
 onNodes("lockedIfPossible on a quorum", 3, (f) => {
-  /** A client that sees the given fault on each of the first nodes. */
+  /** Creates a client that injects `faults[i]` on node `i`. */
   function withFaults(...faults: (FetchFault | undefined)[]) {
     const { locks, networks } = f.client();
     for (const [i, fault] of faults.entries()) if (fault) networks[i]?.fail({ ...fault, ...ALWAYS });

@@ -10,7 +10,7 @@ onNodes("a quorum with failing nodes", 5, (f) => {
     const records = await Promise.all(
       f.nodes.map(({ gateway }) => gateway.command("GET", `holdfast:{${name}}`)),
     );
-    // The eighth field is the attempt that holds the name.
+    // The eighth field is the holder's attempt ID.
     return records.filter((record) => record !== null && String(record).split(" ")[7] !== "-").length;
   };
 
@@ -34,7 +34,7 @@ onNodes("a quorum with failing nodes", 5, (f) => {
     const name = f.name();
     const other = await f.client().locks.acquire(name, { ttlMs: 60_000 });
     for (const { gateway } of f.nodes.slice(0, 1)) await gateway.command("DEL", `holdfast:{${name}}`);
-    // Two nodes are down. The first of the three others votes for an early try, and misses the withdrawal.
+    // Two nodes are down. The first of the other three votes in an early round and misses the withdrawal.
     for (const network of networks.slice(3)) network.fail({ action: "drop-request", ...always });
     networks[0]?.fail({
       action: "drop-request",
@@ -72,7 +72,7 @@ onNodes("a quorum with failing nodes", 5, (f) => {
     const name = f.name();
     const other = await f.client().locks.acquire(name);
     for (const { gateway } of f.nodes.slice(4)) await gateway.command("DEL", `holdfast:{${name}}`);
-    // The fifth node votes for the first try, but neither its reply nor the withdrawal arrives.
+    // The fifth node votes in the first round, but its response and the withdrawal are both lost.
     networks[4]?.fail({ action: "hang", afterExecuting: true });
     networks[4]?.fail({ action: "drop-request", times: 30, when: (_, index) => index > 0 });
     const waiting = locks.acquire(name, { waitMs: 10_000 });

@@ -7,13 +7,12 @@ const HOUR_MICROS = 3_600_000_000;
 const VOTING = [voteScript, writeBackScript].flatMap((script) => [script.digest, script.keyLockingDigest]);
 
 onNodes("the fencing tokens of a quorum", 3, (f) => {
-  /** Gives a node a record with a future fencing token. */
   const putAhead = async (node: number, name: string, fence: number) => {
     const record = `mutex 1 0 ${fence} ${fence} 0 - - 0 - - - 0 0 0 0 0 -`;
     await f.nodes[node]?.gateway.command("SET", `holdfast:{${name}}`, record);
   };
 
-  /** The tokens of two leases: the first with votes of a node that has a future token, the second without them. */
+  /** Returns two leases' fencing tokens. A node with a future token votes for the first lease but not the second. */
   const twoFences = async (writeBack: boolean) => {
     const [a, b] = [f.client({ writeBack }), f.client({ writeBack })];
     const name = f.name();
@@ -34,7 +33,7 @@ onNodes("the fencing tokens of a quorum", 3, (f) => {
     expect(second).toBeGreaterThan(first);
   });
 
-  /** A namespace without future tokens. */
+  /** Creates a namespace without future tokens. */
   const newNamespace = async (namespace: string) => {
     await foundQuorum(f.client().stores, { namespace, nodeTimeoutMs: 30_000 });
     return { namespace };
@@ -49,11 +48,11 @@ onNodes("the fencing tokens of a quorum", 3, (f) => {
     expect((await locks.acquire("a")).fence).toBeGreaterThan(known);
   });
 
-  /** The number of scripts that a client sends to acquire a free name. */
+  /** Acquires a free lock and counts the voting scripts sent. */
   const scriptsOf = async ({ locks, networks }: QuorumClient, name: string) => {
     for (const network of networks) network.clear();
     const { fence } = await locks.acquire(name);
-    // After every node has answered, no more requests will follow.
+    // The count is final once every node has responded.
     await vi.waitFor(async () => {
       const { nodes = [] } = await locks.inspect(name);
       expect(new Set(nodes.map((node) => node.fence))).toEqual(new Set([fence]));

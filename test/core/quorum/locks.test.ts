@@ -83,7 +83,7 @@ onNodes("a quorum", 3, (f) => {
       ...store,
       async run(script, ...rest) {
         calls.push(script.name);
-        // Like a retry after a lost reply.
+        // Simulates a retry after a lost response.
         await store.run(script, ...rest);
         return store.run(script, ...rest);
       },

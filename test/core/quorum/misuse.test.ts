@@ -10,7 +10,6 @@ import {
 } from "../../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
 
-/** A store that must not be used. */
 const untouched = (): Store => ({
   run: () => {
     throw new Error("a request was sent");

@@ -2,8 +2,6 @@ import { expect, it } from "vitest";
 import { foundQuorum } from "../../../packages/sdk/core/index.ts";
 import { onNodes } from "./support/nodes.ts";
 
-// Records that a newer version of Holdfast may have stored on the nodes.
-
 const refused = { code: "refused", message: expect.stringMatching(/node-\d: .*newer version.*upgrade/) };
 
 onNodes("nodes with records of a newer version", 3, (f) => {
@@ -49,7 +47,7 @@ onNodes("nodes with records of a newer version", 3, (f) => {
       "voting",
     ]);
     expect(await lease.release()).toBe("released");
-    // The membership also records the greatest fencing token.
+    // The membership record also stores the highest fencing token.
     const texts = (await stored(key)).map(String);
     expect(texts.filter((text) => text.includes(String(lease.fence))).length).toBeGreaterThan(1);
     for (const text of texts) expect(text).toMatch(/^voting .*\tregion eu$/);

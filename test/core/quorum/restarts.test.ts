@@ -18,10 +18,10 @@ const patient = { timeout: 20_000, interval: 50 };
 
 onNodes("a node that lost its data", 3, (f) => {
   it("votes again for a lease that is being renewed, so the lease survives the loss of each node's data in turn", async () => {
-    // The lease must outlast each restart, also on a busy machine.
+    // The lease must survive each restart, even on a busy machine.
     const ttlMs = 3000;
     const { locks, store, networks } = f.client({ maxTtlMs: ttlMs });
-    // The last node always answers after the others have decided.
+    // The last node always responds after the others have decided.
     networks[2]?.fail({ action: "delay-reply", delayMs: 30, times: Number.POSITIVE_INFINITY });
     const name = f.name();
     const metadata = { host: "a 1" };
@@ -85,7 +85,7 @@ onNodes("a node that lost its data", 3, (f) => {
     await expect(foundQuorum(stores, { namespace: "doubled" })).rejects.toThrow(
       "node-2 and node-3 of the quorum are the same database",
     );
-    // The third node does not answer, so the two entries of one database would be a majority.
+    // The third node is unreachable, so the two entries for the same database would form a majority.
     const away = () => Promise.reject(new TypeError("fetch failed"));
     const third = restStore({ url: "https://store.invalid", token: TOKEN, fetch: away });
     const nodes = [third, ...stores.slice(1)];
@@ -103,12 +103,12 @@ describe("a redis-server that was restarted with its data", () => {
   const servers: RedisServer[] = [];
   const clients: Redis[] = [];
   beforeAll(async () => {
-    // The data survives the restart. Only the setting `restarts` decides whether the node trusts that.
+    // Data survives the restart, so only the `restarts` option determines whether it's trusted.
     const args = ["--appendonly", "yes", "--appendfsync", "always"];
     for (let i = 0; i < 3; i++) servers.push(await startRedisServer({ args }));
     for (const { url } of servers) {
       const client = new Redis(url, { maxRetriesPerRequest: null });
-      client.on("error", () => {}); // ioredis reconnects by itself
+      client.on("error", () => {}); // ioredis reconnects automatically
       clients.push(client);
     }
   });

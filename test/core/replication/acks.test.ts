@@ -42,7 +42,7 @@ describe("replica acknowledgement with a primary and two replicas", () => {
   const pause = async (...which: number[]) => {
     for (const i of which) await redis.replicas[i]?.kill("SIGSTOP");
   };
-  /** Within a round trip, not when the lease ends. */
+  /** Expects the lock to be released within a round trip, rather than by expiring. */
   const untilFree = async (name: string, other: Client) => {
     const lease = await other.locks.acquire(name, { waitMs: 2000, ttlMs: TTL_MS });
     await lease.release();
@@ -59,7 +59,7 @@ describe("replica acknowledgement with a primary and two replicas", () => {
       const kept = await ours.locks.acquire(name, { ttlMs: TTL_MS });
       expect(await kept.extend(30_000)).toBeGreaterThan(TTL_MS);
       expect(await plain.locks.tryAcquire(name)).toBeNull();
-      // More replicas than required are enough.
+      // Extra replicas are fine.
       await (await one.locks.acquire(newName())).release();
       expect(told([...ours.events, ...one.events])).toEqual([]);
 
@@ -97,7 +97,7 @@ describe("replica acknowledgement with a primary and two replicas", () => {
     const first = await locks.acquire(newName());
     await first.extend();
     await first.release();
-    // The server has the scripts now.
+    // The scripts are now loaded.
     const before = requests.length;
     const lease = await locks.acquire(newName());
     await lease.extend();

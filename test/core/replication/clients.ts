@@ -22,14 +22,14 @@ export interface Client {
   readonly locks: Locks;
   readonly store: Store;
   readonly events: LockEvent[];
-  /** For a client over REST. */
+  /** Only recorded for `restStore`. */
   readonly requests: readonly RecordedRequest[];
 }
 
 export const KINDS = ["restStore", "upstashStore", "ioredisStore", "nodeRedisStore", "pool"] as const;
 export type Kind = (typeof KINDS)[number];
 
-/** Connects clients to real servers, with the libraries that applications use. All are closed after the tests. */
+/** Connects clients to real servers using real client libraries, and closes them after the tests. */
 export function clients(): (kind: Kind, server: RedisServer, timing?: StoreTiming) => Promise<Client> {
   const libraries = testClients();
   const gateways: Gateway[] = [];

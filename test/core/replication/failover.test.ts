@@ -26,7 +26,7 @@ describe("the primary dies and its replica takes over", () => {
     );
     const holding: { kind: Kind; kept: Lease; alone: Lease }[] = [];
 
-    // No write is on its way to the replica either.
+    // Also drop the replication link so no write is in flight.
     await replica.kill("SIGSTOP");
     await admin.client("KILL", "TYPE", "replica");
     for (const { kind, unsure, sure, kept } of before) {

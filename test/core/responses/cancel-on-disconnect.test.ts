@@ -13,7 +13,7 @@ onEveryEngine("lockedResponse with cancelOnDisconnect", (f) => {
     expect(logged).toEqual([]);
   });
 
-  /** An endless stream behind a semaphore. */
+  /** An endless stream guarded by a semaphore. */
   function createFeed(cleanUp: () => Promise<void> = async () => {}) {
     const [{ locks }, name, client, cancel] = [f.client(), f.name(), new AbortController(), vi.fn(cleanUp)];
     const options = { signal: client.signal, cancelOnDisconnect: true };

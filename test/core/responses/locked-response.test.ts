@@ -25,7 +25,7 @@ function eager(chunks: number) {
 
 onEveryEngine("lockedResponse", (f) => {
   const isHeld = async (name: string) => (await f.client().locks.inspect(name)).held;
-  /** So that a check overtakes a release that nothing has waited for. */
+  /** Delays requests so an assertion runs before any release that wasn't awaited. */
   const slowFetch: typeof fetch = (...request) => sleep(200).then(() => fetch(...request));
 
   /** Starts a response whose body the test writes. */

@@ -2,18 +2,18 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import { type Client, onEveryEngine } from "../../support/fixture.ts";
 
-// These run under virtual time only, where a duration is a count of round trips.
-// `npm run bench` measures the same in real time.
+// These tests run only under virtual time, where durations are round-trip counts. `npm run bench` takes the same
+// measurements in real time.
 
 const RTT_MS = 20;
 const increment = (value: string | null) => String(Number(value) + 1);
 
 onEveryEngine("round trips", (fixture) => {
-  /** Runs the calls at once, each with a new client. Returns the cost of one. */
+  /** Runs the calls concurrently, each with a new client. Returns the cost per call. */
   async function measure(count: number, call: (client: Client, name: string) => Promise<unknown>) {
     await call(fixture.client(), fixture.name());
     const clients = Array.from({ length: count }, () => fixture.client());
-    // These tests run on a server without key locking, which a client has to find out.
+    // Let each client discover that this server doesn't support key locking.
     for (const client of clients) await call(client, fixture.name());
     for (const { locks } of clients) await locks.inspect(fixture.name());
     for (const { network } of clients) network.clear();
@@ -64,7 +64,7 @@ onEveryEngine("round trips", (fixture) => {
         const cost = await measure(20, ({ locks }, name) =>
           locks.request(name, { ttlMs }, () => sleep(RTT_MS)),
         );
-        // The work takes as long as a round trip.
+        // The callback takes one round trip.
         expect(cost.roundTrips - 1).toBeLessThanOrEqual(roundTrips);
         expect(cost.requests).toBeLessThanOrEqual(requests);
       },

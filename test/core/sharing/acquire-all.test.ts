@@ -12,7 +12,6 @@ import {
   untilWaiting,
 } from "../waiting/queue.ts";
 
-/** How many of the names are held. */
 const heldOf = async (fixture: Fixture, all: readonly string[]) =>
   (await Promise.all(all.map((name) => readState(fixture, name)))).filter(({ held }) => held).length;
 
@@ -26,7 +25,6 @@ onEveryWay("several names at once", (fixture, client) => {
     await warm.extend();
     await warm.release();
     const before = digestRequests(network).length;
-    // Twice, and in another order.
     const given = [...all, ...all].reverse();
     const lease = await locks.acquireAll(given);
     expect(given).toEqual([...all, ...all].reverse());
@@ -72,7 +70,7 @@ onEveryEngine("several names at once, with faults", (fixture) => {
   it("P4 if no reply arrives, the names that may have been taken are released", async () => {
     const all = names(3);
     const { locks, network } = await fixture.warmClient();
-    await (await locks.acquireAll(names(2))).release(); // The server knows the script from now on.
+    await (await locks.acquireAll(names(2))).release(); // Load the script.
     network.fail({ action: "drop-reply", times: 4 });
     await expect(locks.acquireAll(all, { waitMs: 0 })).rejects.toMatchObject({ code: "unavailable" });
     await eventually(() => heldOf(fixture, all), 0);
@@ -151,7 +149,7 @@ onEveryEngine("several names at once, with faults", (fixture) => {
     await eventually(() => heldOf(fixture, all), 0);
   });
 
-  /** The number of names in each script. */
+  /** Counts the locks in each script request. */
   const namesAsked = (network: Parameters<typeof scriptRequests>[0]) =>
     scriptRequests(network).map((request) => keysOf(request).filter((key) => key.endsWith("}")).length);
 
@@ -165,7 +163,7 @@ onEveryEngine("several names at once, with faults", (fixture) => {
     await holder.release();
     const lease = await waiting;
     const asked = namesAsked(network).slice(before);
-    // The last request gives all names one fencing token.
+    // The last request gives all the locks the same fencing token.
     expect(asked.filter((count) => count > 1)).toEqual([30, 29, 30]);
     expect(asked.length).toBeLessThan(7);
     expect(await lease.extend()).toBeGreaterThan(0);

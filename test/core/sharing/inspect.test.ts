@@ -44,7 +44,7 @@ onEveryEngine("inspect", (fixture) => {
     expect(first?.hash).toMatch(/^[0-9a-f]{40}$/);
     expect(first?.hash).not.toBe(second?.hash);
     expect(new Set(seen.waiters.map(({ hash }) => hash)).size).toBe(3);
-    // The hash identifies a waiter throughout the queue, and as a holder.
+    // A waiter keeps its hash in the queue and after becoming a holder.
     await Promise.all([heavy.release(), light.release()]);
     const [next] = (await readState(fixture, name)).holders;
     expect(next?.hash).toBe(seen.waiters[0]?.hash);
@@ -73,7 +73,7 @@ onEveryEngine("inspect", (fixture) => {
   });
 });
 
-/** Characters that a byte-wise pattern could mistake for whitespace, an end or a separator. */
+/** Characters that a byte-wise pattern could mistake for whitespace, a terminator, or a separator. */
 const awkward = fc.string({
   unit: fc.constantFrom(..." \t\n\v\f\r\0-+,:%\\\"'{}[]\u0085\u00a0\u1680\u2003\u2028\u3000\ufeff\ud800é🔒"),
 });

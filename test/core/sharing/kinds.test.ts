@@ -3,7 +3,7 @@ import type { Locks } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { readState } from "../waiting/queue.ts";
 
-/** For each kind, the calls that use a name as this kind. The first one leaves it in use. */
+/** The calls for each lock kind. The first call leaves the lock in use. */
 const kinds: Record<string, (locks: Locks, name: string) => (() => Promise<unknown>)[]> = {
   mutex: (locks, name) => {
     const election = locks.election(name);

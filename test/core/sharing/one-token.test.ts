@@ -4,7 +4,7 @@ import { recordKey, serverMicros } from "../../support/server-view.ts";
 import { enqueue } from "../waiting/queue.ts";
 
 onEveryEngine("P2 the fencing token of several names", (f) => {
-  /** Two names, of which the second has had a token from a clock that was an hour ahead. */
+  /** Returns two lock names. The second's last fencing token came from a clock running an hour fast. */
   async function namesWithDifferentClocks(): Promise<[string, string]> {
     const name = f.name();
     const fence = (await serverMicros(f)) + 3_600_000_000;

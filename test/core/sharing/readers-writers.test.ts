@@ -6,7 +6,7 @@ import { enqueue, grantedAt, onEveryWay, readState } from "../waiting/queue.ts";
 
 onEveryEngine("downgrade and upgrade", (fixture) => {
   const lockOf = (name: string) => fixture.client().locks.readWrite(name);
-  /** Waits by the server's clock. */
+  /** Sleeps using the server's clock. */
   async function pass(seconds: number): Promise<void> {
     const now = async () => Number(((await fixture.gateway.command("TIME")) as string[])[0]);
     const till = (await now()) + seconds;

@@ -7,20 +7,19 @@ import { STALL_MS } from "../../support/stalls.ts";
 import { enqueue, grantedAt, heldName, killableNetwork, onEveryWay } from "./queue.ts";
 
 const CLAIM_MS = 600 + STALL_MS;
-/** How late a poll may be on a busy machine. One claim window too many would add CLAIM_MS. */
+/** How late a poll can be on a busy machine. An extra claim window would add CLAIM_MS. */
 const SLACK_MS = 500 + STALL_MS / 2;
 const PATIENT = { claimMs: CLAIM_MS, waitMs: 60_000 };
 
 const times = <T>(count: number, item: T) => Array.from({ length: count }, () => item);
 
-/** Releases the lease. Returns how long the last of those that wait is then kept waiting, by the server's clock. */
+/** Releases the lease and returns how long the last waiter takes to acquire the lock, in server time. */
 async function delayOf(fixture: Fixture, holder: Lease, waiting: readonly Promise<Lease>[]) {
   const releasedAt = (await serverMicros(fixture)) / 1000;
   await holder.release();
   return Math.max(...(await Promise.all(waiting)).map(grantedAt)) - releasedAt;
 }
 
-/** The channels with subscribers, as far as the server knows. */
 async function channels({ gateway }: Fixture): Promise<ReadonlySet<string>> {
   return new Set((await gateway.command("PUBSUB", "CHANNELS")) as string[]);
 }
@@ -34,7 +33,7 @@ onEveryWay("P7 dead waiters", (fixture, client, way) => {
       () => client().locks.acquire(name, PATIENT),
     ]);
     die();
-    // Its claim window does not start before its turn.
+    // The dead waiter's claim window doesn't start until the lock is reserved for it.
     await sleep(CLAIM_MS * 1.5);
     const delay = await delayOf(fixture, holder, [next]);
     expect(delay).toBeGreaterThanOrEqual(CLAIM_MS - 1);
@@ -104,7 +103,7 @@ onEveryEngine("P7 many dead waiters", (fixture) => {
       name,
       times(permits, () => semaphore().acquire(PATIENT)),
     );
-    // Their streams are open, and those of the dead are closed.
+    // Let the live waiters' streams open, then close the dead waiters' streams.
     await sleep(CLAIM_MS);
     die();
     await sleep(50);

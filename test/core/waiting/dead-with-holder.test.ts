@@ -11,8 +11,8 @@ const TERMS = { claimMs: CLAIM_MS, ttlMs: TTL_MS, waitMs: Number.POSITIVE_INFINI
 type Connect = (options?: { fetch: typeof fetch }) => Locks;
 
 /**
- * A holder and its waiters die while a live client waits behind them. Returns how long after the end of the lease that
- * one gets the lock.
+ * Kills a holder and its waiters while a live client waits behind them. Returns the time from lease expiration until
+ * that client acquires the lock.
  */
 async function delayBehind(
   f: Fixture,
@@ -38,7 +38,7 @@ async function delayBehind(
 onEveryEngine("P7 a holder that dies with its waiters", (f) => {
   const notified: Connect = (options) => f.client(options).locks;
   const polls: Connect = (options) => polling(f, options).locks;
-  // Hundreds of waiters would take a shared machine longer than a claim window.
+  // On a shared machine, hundreds of waiters would take longer than a claim window.
   const many = inject("time") === "virtual" ? 450 : 30;
 
   it.each([5, 12, many])("%i waiters of one client cost less than two claim windows", async (waitersEach) => {

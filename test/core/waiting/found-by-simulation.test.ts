@@ -13,8 +13,8 @@ import { digestRequests, enqueue, heldName, polling, restOptions } from "./queue
 // Bugs found by `npm run simulate`, each with the first seed that showed it.
 onEveryEngine("found by simulation", (fixture) => {
   /**
-   * A client whose first acquire gets the answer that its lease has already ended, as if the first reply had been lost.
-   * Counts its acquires.
+   * Creates a client whose first acquire reports that the lease already ended, as if the original response was lost.
+   * Counts acquire requests.
    */
   function missing(lateMs = 0) {
     const { run } = restStore(restOptions(fixture));
@@ -44,7 +44,7 @@ onEveryEngine("found by simulation", (fixture) => {
     const error = await locks.acquire(name, { waitMs: 1000, maxRequests: 4 }).catch((error) => error);
     expect(error).toMatchObject({ code: "timeout" });
     expect(error.waitedMs).toBeGreaterThanOrEqual(999);
-    // The last request is another try, in place of the one that leaves the queue.
+    // The last request retries the acquire instead of leaving the queue.
     expect(asked.times).toBe(4);
   });
 
@@ -70,7 +70,7 @@ onEveryEngine("found by simulation", (fixture) => {
     const before = digestRequests(network).length;
     const started = performance.now();
     const waiting = locks.acquire(name, { waitMs: 60_000, maxRequests: 4 });
-    // It has joined the queue, and has polled once after opening its stream.
+    // The waiter joined the queue and polled once after opening its stream.
     await vi.waitFor(() => expect(digestRequests(network).length - before).toBe(2), 1000);
     await holder.extend(holder.remainingMs() + 50);
     await (await waiting).release();

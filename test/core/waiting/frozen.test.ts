@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { movableClock, onEveryEngine } from "../../support/fixture.ts";
 import { enqueue, heldName, subscriptions } from "./queue.ts";
 
-/** A network whose open streams go silent with each freeze, as on Lambda. */
+/** A network whose open streams stall on each freeze, as on Lambda. */
 function freezable() {
   const clock = movableClock();
   let freezes = 0;

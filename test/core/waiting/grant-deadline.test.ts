@@ -14,7 +14,7 @@ onEveryEngine("P1 the deadline of a lease from a notification", (fixture) => {
     async (_, times, leftMs) => {
       const holder = await fixture.client().locks.acquire(fixture.name());
       const waiter = await listeningClient(fixture);
-      // A slow request makes the grant look older than it is: its answer is all that the waiter knows of the server's clock.
+      // The waiter estimates server time only from this response, so a slow request makes the grant look older.
       waiter.network.fail({ action: "delay-request", delayMs: 0.9 * CLAIM_MS, times });
       const [waiting] = await enqueue(fixture, holder.name, [
         () => waiter.locks.acquire(holder.name, { claimMs: CLAIM_MS }),
@@ -27,7 +27,7 @@ onEveryEngine("P1 the deadline of a lease from a notification", (fixture) => {
   it("a grant whose first reply was lost has its whole TTL, without a renewal", async () => {
     const { locks, network } = await fixture.warmClient();
     network.fail({ action: "hang", afterExecuting: true });
-    // The first try takes half of it.
+    // The first attempt takes half the TTL.
     const lease = await locks.acquire(fixture.name(), { ttlMs: 1000 });
     expect(lease.remainingMs()).toBeGreaterThan(700);
     await sleep(600);

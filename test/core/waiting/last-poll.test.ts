@@ -4,7 +4,7 @@ import { onEveryEngine } from "../../support/fixture.ts";
 import { enqueue, heldName, listeningClient } from "./queue.ts";
 
 onEveryEngine("the end of a wait", (fixture) => {
-  // In real time, a busy machine may let the last poll come too late.
+  // In real time, the last poll can be late on a busy machine.
   if (inject("time") === "virtual")
     it("polls once more, and finds a lock that became free without a notification", async () => {
       const { name } = await heldName(fixture);

@@ -35,7 +35,7 @@ onEveryWay("limits of a wait", (fixture, client, way) => {
     expect(error.heldForMs).toBeGreaterThan(0);
     expect(error.waitedMs).toBeLessThan(2000);
     expect(error.message).toContain("Raise maxWaiters or maxRequests");
-    // Waiters that have their place keep it.
+    // Existing waiters stay in the queue.
     await holder.release();
     for (const one of waiting) await (await one).release();
     expect(await client().locks.tryAcquire(name)).not.toBeNull();

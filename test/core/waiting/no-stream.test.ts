@@ -7,7 +7,6 @@ import { digestRequests, heldName, restOptions, untilWaiting } from "./queue.ts"
 
 type Subscribe = NonNullable<Store["subscribe"]>;
 
-/** Stores whose notifications do not work. */
 const broken: Record<string, Subscribe> = {
   rejects: () => Promise.reject(new Error("no streaming here")),
   throws: () => {

@@ -19,7 +19,7 @@ onEveryEngine("one stream per client", (fixture) => {
   const listeners = async (channel: string) =>
     Number(((await fixture.gateway.command("PUBSUB", "NUMSUB", channel)) as string[])[1]);
 
-  /** Acquires a name that was held until this client waited for it. */
+  /** Acquires a lock after waiting for another client to release it. */
   const takeOver = async (locks: Locks, heldMs = 0) => {
     const holder = await fixture.client().locks.acquire(fixture.name());
     const [waiting] = await enqueue(fixture, holder.name, [() => locks.acquire(holder.name)]);
@@ -75,7 +75,7 @@ onEveryEngine("one stream per client", (fixture) => {
     fixture.gateway.faults.inject({ action: "cut-stream", when });
     await eventually(() => subscriptions(waiter.network).length, 1);
     await eventually(() => listeners(channel), 1);
-    // Once it has polled and is subscribed again, it sends nothing for seconds, and the handover needs no poll.
+    // After polling and resubscribing, the waiter sends nothing for seconds, and the handover doesn't need a poll.
     let looked = 0;
     while (looked < scriptRequests(waiter.network).length) {
       looked = scriptRequests(waiter.network).length;

@@ -8,7 +8,7 @@ onEveryEngine("a temporary outage", (fixture) => {
   it("does not end the wait of a client that has its place in the queue", async () => {
     const { name, holder } = await heldName(fixture);
     const { locks, network } = polling(fixture);
-    // One request is repeated for ttlMs at most, so this outage outlasts several.
+    // Each request is retried for at most ttlMs, so this outage spans multiple requests.
     const waiting = locks.acquire(name, { waitMs: 30_000, ttlMs: 1000 });
     await untilWaiting(fixture, name, 1);
     network.clear();
@@ -37,7 +37,7 @@ onEveryEngine("a temporary outage", (fixture) => {
       () => fixture.client().locks.acquire(name, { signal: cancel.signal }),
     ]);
     await sleep(1000);
-    // The first four tries of the confirmation.
+    // Fail the first four confirmation attempts.
     network.fail({ action: "status", status: 503, times: 4 });
     await holder.release();
     expect(await Promise.race([first.then(() => "first"), second.then(() => "second")])).toBe("first");
@@ -78,7 +78,7 @@ onEveryEngine("a temporary outage", (fixture) => {
     const { events, locks, network } = polling(fixture);
     const waiting = locks.acquire(name, { waitMs: 20_000, claimMs: 400 });
     await untilWaiting(fixture, name, 1);
-    // The reply with the grant arrives after the claim window.
+    // The grant response arrives after the claim window.
     network.fail({ action: "delay-reply", delayMs: 600, times: 1 });
     await holder.release();
     expect((await waiting).remainingMs()).toBeGreaterThan(0);

@@ -6,11 +6,10 @@ import { heldName, readState, untilWaiting } from "./queue.ts";
 const WAITERS = 20;
 const ROUND_TRIP_MS = 20;
 
-/** The commands that a provider bills: each script, and each command that it runs. */
+/** Providers bill for each script and each command it runs. */
 const BILLED = /^cmdstat_(?:evalsha|get|set|time|publish|z\w+|restore|pexpire|exists|del):calls=(\d+)/gm;
 
 onEveryEngine("waiters with a client each", (fixture) => {
-  /** Clients whose event streams take this long to open. */
   const clients = (openingMs: (waiter: number) => number) =>
     Promise.all(
       Array.from({ length: WAITERS }, (_, i) =>
@@ -25,7 +24,7 @@ onEveryEngine("waiters with a client each", (fixture) => {
 
   it("P6 are served in order, however long their streams take to open", async () => {
     const { name, holder } = await heldName(fixture);
-    // On a busy machine, the streams of later waiters may be open long before those of earlier ones.
+    // On a busy machine, later waiters' streams may open long before earlier waiters' streams.
     const waiting = (await clients((waiter) => (waiter * 797) % 1500)).map(async ({ locks }, metadata) => {
       const lease = await locks.acquire(name, { waitMs: 60_000, metadata });
       await lease.release();

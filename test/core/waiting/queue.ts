@@ -9,12 +9,12 @@ import {
   TOKEN,
 } from "../../support/fixture.ts";
 
-/** How waiters learn that they have been granted the lock. */
+/** How waiters learn that they acquired the lock. */
 export type Way = "woken" | "polling";
 
 /**
- * Same as `onEveryEngine`, with notified and with polling waiters, also side by side. Not for tests that change the
- * whole gateway, such as its faults, latency or data.
+ * Like `onEveryEngine`, but runs the tests with notified waiters and polling waiters concurrently. Don't use it for
+ * tests that change gateway-wide state, such as faults, latency, or data.
  */
 export function onEveryWay(
   title: string,
@@ -35,7 +35,7 @@ export function onEveryWay(
 
 export type MakeClient = (options?: ClientOptions) => Client;
 
-/** A client whose store has no notifications, so that it polls. */
+/** Creates a client that polls because its store lacks notifications. */
 export function polling(fixture: Fixture, { fetch, ...options }: ClientOptions = {}): Client {
   const network = faultyFetch(fetch);
   const { run } = restStore({ ...restOptions(fixture), fetch: network.fetch });
@@ -46,13 +46,13 @@ export function restOptions({ gateway }: Fixture) {
   return { url: gateway.url, token: TOKEN, timeoutMs: 2000 };
 }
 
-/** A new name, with the lease of another client. */
+/** Creates a lock held by another client. */
 export async function heldName(fixture: Fixture): Promise<{ name: string; holder: Lease }> {
   const name = fixture.name();
   return { name, holder: await fixture.client().locks.acquire(name) };
 }
 
-/** The state on the server, read without the clients under test. */
+/** Reads the server's state without using the clients under test. */
 export function readState(fixture: Fixture, name: string): Promise<Inspection> {
   return fixture.client().locks.inspect(name);
 }
@@ -61,14 +61,14 @@ export async function untilWaiting(fixture: Fixture, name: string, count: number
   await vi.waitFor(async () => expect((await readState(fixture, name)).waiting).toBe(count), PATIENCE);
 }
 
-/** Polls until the value equals the expected one, which may be a matcher such as `expect.stringContaining`. */
+/** Polls until `read` returns `expected`, which can be a matcher such as `expect.stringContaining`. */
 export async function eventually(read: () => unknown, expected: unknown): Promise<void> {
   await vi.waitFor(async () => expect(await read()).toEqual(expected), PATIENCE);
 }
 
 export const PATIENCE = { timeout: 8000, interval: 5 };
 
-/** Starts waits for `name` one by one, each after the previous one has its place. Returns their promises. */
+/** Starts each wait for `name` after the previous one joins the queue. Returns their promises. */
 export async function enqueue<const Waits extends readonly (() => Promise<unknown>)[]>(
   fixture: Fixture,
   name: string,
@@ -86,21 +86,21 @@ export async function enqueue<const Waits extends readonly (() => Promise<unknow
 }
 
 /**
- * Creates a client whose stream stays open, since it waits for another name all the time. Its next waits are notified
- * from the start. Its record of requests is empty.
+ * Creates a client that keeps its stream open by waiting on another lock, so later waits receive notifications from the
+ * start. Its request log starts empty.
  */
 export async function listeningClient(fixture: Fixture, options?: ClientOptions): Promise<Client> {
   const client = await fixture.warmClient(options);
   const { name } = await fixture.client().locks.acquire(fixture.name(), { ttlMs: 3_600_000 });
   client.locks.acquire(name, { waitMs: 3_600_000 }).catch(() => {});
-  // It polls once when its stream is open.
+  // The waiter polls once when its stream opens.
   await vi.waitFor(() => expect(scriptRequests(client.network)).toHaveLength(2), PATIENCE);
   client.network.clear();
   client.events.length = 0;
   return client;
 }
 
-/** A network that can be cut for good, like that of a process that dies: nothing more is sent or received. */
+/** Simulates a process crash: after `die`, nothing is sent or received. */
 export function killableNetwork(): { readonly fetch: typeof fetch; die(): void } {
   let dead = false;
   const cut = new AbortController();
@@ -117,17 +117,17 @@ export function killableNetwork(): { readonly fetch: typeof fetch; die(): void }
   };
 }
 
-/** The requests that run scripts, without the subscription. */
+/** Returns script requests, excluding subscriptions. */
 export function scriptRequests(network: FaultyFetch): readonly RecordedRequest[] {
   return network.requests.filter(({ url }) => !url.includes("/subscribe/"));
 }
 
-/** Same, without the requests that send the source of a script to a server that lacks it. */
+/** Like `scriptRequests`, but excludes requests that upload a script's source. */
 export function digestRequests(network: FaultyFetch): readonly RecordedRequest[] {
   return network.requests.filter(({ commands: [command] }) => command?.[0] === "EVALSHA");
 }
 
-/** The last request of a client, for a test that delivers it again. */
+/** Returns a client's last request so a test can redeliver it. */
 export function lastRequest({ network }: { readonly network: FaultyFetch }): RecordedRequest {
   const request = network.requests.at(-1);
   if (!request) throw new Error("nothing was sent");
@@ -138,7 +138,7 @@ export function subscriptions(network: FaultyFetch): readonly RecordedRequest[] 
   return network.requests.filter(({ url }) => url.includes("/subscribe/"));
 }
 
-/** The channel and the latest nonce of this client, read from its requests. */
+/** Extracts the client's channel and latest nonce from its requests. */
 export function wakeUpAddress(network: FaultyFetch): { channel: string; nonce: string } {
   const ask = scriptRequests(network)
     .flatMap(({ commands }) => commands.flat())
@@ -148,7 +148,7 @@ export function wakeUpAddress(network: FaultyFetch): { channel: string; nonce: s
   return { channel, nonce };
 }
 
-/** When the server granted the lease, in milliseconds by its clock. */
+/** When the lease was granted, in milliseconds of server time. */
 export function grantedAt(lease: Pick<Lease, "fence">): number {
   return lease.fence / 1000;
 }

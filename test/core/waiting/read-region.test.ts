@@ -7,7 +7,7 @@ import { untilWaiting } from "./queue.ts";
 
 const SYNC_TOKEN = "upstash-sync-token";
 
-/** Puts a read region in front of the gateway. Its replica never catches up, unless a sync token demands it. */
+/** Puts a read region in front of the gateway. Its replica only catches up when a sync token requires it. */
 function addReadRegion(): void {
   const primary = globalThis.fetch;
   const writes: { key: string; value: string; version: number }[] = [];
@@ -28,7 +28,7 @@ function addReadRegion(): void {
   });
 }
 
-/** Makes a client behave like the versions that send the token which they had before their latest request. */
+/** Emulates client versions that send the sync token from before their latest request. */
 function sendTokenLate(redis: Redis): void {
   type Request = (request: object) => Promise<unknown>;
   const { client } = redis as unknown as { client: { headers: object; request: Request } };
@@ -57,7 +57,7 @@ onEveryEngine("upstashStore with a read region", (fixture) => {
     const lease = await locksOf(first).acquire(name);
     const read = locksOf(second).request(name, { ttlMs }, () => second.get(name));
     await untilWaiting(fixture, name, 1);
-    // The waiter polls once when its stream has opened. After that, only its notification tells it of the grant.
+    // The waiter polls once when its stream opens. After that, it only learns of the grant by notification.
     await new Promise((resolve) => setTimeout(resolve, 1500));
     await first.set(name, "written");
     await lease.release();

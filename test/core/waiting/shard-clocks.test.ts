@@ -5,7 +5,7 @@ import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 const HELD_UP_MS = 1200;
 
 onEveryEngine("a client whose names are on shards with different clocks", (f) => {
-  /** Notifications are held up, and the name `elsewhere` is on a server whose clock is 30 s behind. */
+  /** Delays notifications and puts the lock `elsewhere` on a server whose clock is 30 s behind. */
   function shards(elsewhere: string): Store {
     const store = restStore({ url: f.gateway.url, token: TOKEN });
     return {
@@ -31,7 +31,7 @@ onEveryEngine("a client whose names are on shards with different clocks", (f) =>
     const run = vi.spyOn(store, "run");
     const locks = createLocks({ store });
     const turn = locks.acquire(name, { ttlMs: 2000 });
-    // It has joined the queue, and has polled once since its stream is open.
+    // The waiter joined the queue and polled once after opening its stream.
     await vi.waitFor(() => expect(run).toHaveResolvedTimes(2));
     await locks.acquire(elsewhere);
     await lease.release();

@@ -12,7 +12,7 @@ onEveryEngine("a waiter that polls for a lease shorter than its claim window", (
     const { locks } = polling(fixture);
     const options = { ttlMs, claimMs: 60_000, waitMs: 60_000 };
     const [waiting] = await enqueue(fixture, name, [() => locks.acquire(name, options)]);
-    // Pauses grow while nothing changes.
+    // Polling backs off while nothing changes.
     await sleep(inject("time") === "virtual" ? 20_000 : 500);
     await holder.release();
     const { lastFence } = await fixture.client().locks.inspect(name);

@@ -36,7 +36,7 @@ onEveryEngine("stealing", (f) => {
 
   it("ends all leases of a shared lock, and grants the waiters that fit beside the new lease", async () => {
     const name = f.name();
-    // More than fit into the record.
+    // More readers than the lock record can hold.
     const { locks } = f.client();
     const readers = await Promise.all(Array.from({ length: 20 }, () => locks.readWrite(name).read.acquire()));
     const [writer] = await enqueue(f, name, [() => f.client().locks.readWrite(name).write.acquire()]);

@@ -38,7 +38,7 @@ onRealEngine("the error of a wait that times out", (f) => {
     const { locks } = f.client();
     const own = await locks.request(name, () => messageOf(locks.acquire(name, { waitMs: 300 })));
     expect(own).toMatch(/Another call of this client holds it.*docs\/reference\/errors/);
-    // The caller may be another request, which nesting would let in.
+    // Don't suggest reentrancy, which could let an unrelated request share the lock.
     expect(own).not.toMatch(/re-entry|within/);
     await using _ = await locks.acquire(name);
     const others = await messageOf(f.client().locks.acquire(name, { waitMs: 300 }));

@@ -17,7 +17,10 @@ const HOUR_MS = 3_600_000;
 const EVERY_MS = 10 * MINUTE_MS;
 const SCHEDULE = "*/10 * * * *";
 
-/** The store records the start of a `slow` or `cut` delivery, which gets no reply. Only a `slow` one can withdraw it. */
+/**
+ * For `slow` and `cut` deliveries, the store records the start but the response is lost. Only `slow` deliveries can
+ * withdraw the start.
+ */
 type Fate = "runs" | "fails" | "none" | "slow" | "cut";
 
 /** A job whose scheduled times are numbered from the next full hour. */
@@ -29,7 +32,7 @@ function createJob(store: Store, job: string) {
   const reports: string[] = [];
   const onMissed = (missed: readonly Missed[]) =>
     reports.push(missed.map(({ scheduledAt, state }) => `${numberOf(scheduledAt)} ${state}`).join(", "));
-  /** The requests that have not arrived. */
+  /** Requests that haven't reached the store yet. */
   const delayed: (() => Promise<unknown>)[] = [];
 
   async function deliver(n: number, fate: Fate, more: Partial<CronRunOptions> = {}): Promise<void> {

@@ -13,7 +13,7 @@ onEveryEngine("a job that is slower than its schedule", (f) => {
   beforeEach(() => void vi.spyOn(console, "info").mockImplementation(() => {}));
   afterEach(() => void vi.restoreAllMocks());
 
-  /** Each returns a function that delivers this minute, and resolves to whether its work is done. */
+  /** Each returns a function that delivers the current minute's run and resolves to whether it completed. */
   const platforms = {
     Vercel(work: () => unknown, options: { waitMs?: number }) {
       const route = vercelCron(f.name(), work, { env: env(), ...options });
@@ -30,7 +30,7 @@ onEveryEngine("a job that is slower than its schedule", (f) => {
     },
   };
 
-  /** Delivers four minutes in a row, and returns how each delivery ended, with the minute in which it did. */
+  /** Delivers four consecutive minutes, and returns each delivery's outcome and the minute it ended. */
   async function deliverFourMinutes(platform: keyof typeof platforms, options: { waitMs?: number } = {}) {
     const midnight = Math.ceil(Date.now() / DAY_MS) * DAY_MS;
     const deliver = platforms[platform](() => goTo(Date.now() + RUN_MS), options);

@@ -28,7 +28,7 @@ function vercelRequest(schedule?: string, more: Record<string, string> = {}, pat
   return new Request(`https://app.example${path}`, { headers });
 }
 
-/** A request of Vercel Schedules, for this minute. */
+/** A Vercel Schedules request for the current minute. */
 function namedRequest(name: string): Request {
   return vercelRequest(undefined, {
     "x-vercel-schedule-name": name,
@@ -111,7 +111,7 @@ onEveryEngine("one call", (f) => {
     it.each([
       [58_000, 14 * MINUTE_MS - 10_000, FULL, {}, 30],
       [7 * MINUTE_MS, 7 * MINUTE_MS, FULL, {}, 30],
-      // A wait of at most a minute has time for all of its polls.
+      // A wait of up to a minute has time for all its polls.
       [58_000, 14 * MINUTE_MS - 10_000, "* * * * *", {}, 43],
       [7 * MINUTE_MS, 7 * MINUTE_MS, "* * * * *", { waitMs: 7.5 * MINUTE_MS }, 42],
     ])(

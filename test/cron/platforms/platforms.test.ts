@@ -19,7 +19,7 @@ import { deployedCompatibility } from "../../support/worker.ts";
 import { startWorkerd } from "../../support/workerd.ts";
 import { BODY, KEYS, type MessageOptions, message } from "./qstash/message.ts";
 
-// The cron jobs of examples/, each on its platform, as shown in docs/guides/cron/.
+// Runs each cron job in examples/ on its platform, as shown in docs/guides/cron/.
 
 const HOUR_MS = 3_600_000;
 
@@ -28,11 +28,11 @@ describe("a cron job", { timeout: 60_000 }, () => {
   let gateway: Gateway;
   let env: Record<string, string>;
   let folder: string;
-  /** The occurrences of the reports that the examples have sent, in order. */
+  /** The occurrence of each report the examples sent, in order. */
   const reports: string[] = [];
-  /** The highest number of concurrent reports. */
+  /** Peak number of concurrent reports. */
   let mostAtOnce = 0;
-  /** How many of the next reports are refused. */
+  /** How many upcoming reports to reject. */
   let refusals = 0;
 
   beforeAll(async () => {
@@ -49,7 +49,7 @@ describe("a cron job", { timeout: 60_000 }, () => {
         refusals--;
         return response.writeHead(500).end();
       }
-      // The server is slow, so that runs could overlap.
+      // Respond slowly so runs have a chance to overlap.
       setTimeout(() => {
         reports.push(occurrence);
         response.writeHead(201).end();
@@ -70,12 +70,10 @@ describe("a cron job", { timeout: 60_000 }, () => {
   });
   afterAll(() => stack.disposeAsync());
 
-  /** Writes a module to the folder of this test. Returns its path. */
   async function write(name: string, code: string): Promise<string> {
     await writeFile(join(folder, name), code);
     return join(folder, name);
   }
-  /** Bundles a file of an example with its imports. */
   const bundle = async (file: string) =>
     write(`${file.replaceAll("/", "-")}.mjs`, await bundleApp(example(file), "node"));
   function start(command: string, args: readonly string[]): ChildProcess {
@@ -88,7 +86,6 @@ describe("a cron job", { timeout: 60_000 }, () => {
   }
   const cron = () => createCron({ store: restStore({ url: gateway.url, token: TOKEN }) });
   const distinct = () => new Set(reports).size;
-  /** Expects exactly one report per occurrence. */
   function expectOnceEach(): void {
     expect(reports.toSorted()).toEqual([...new Set(reports)].sort());
   }
@@ -102,7 +99,6 @@ describe("a cron job", { timeout: 60_000 }, () => {
     // Duplicates stop waiting when the trigger is due again, so keep the next scheduled time far away.
     const time = new Date(Math.floor(Date.now() / HOUR_MS - 6) * HOUR_MS);
     const schedule = `0 ${time.getUTCHours()} * * *`;
-    /** Triggers the schedule of one copy, as Cloudflare does. */
     const fire = async (which: number, time: Date, expectedStatus = 200) => {
       const query = new URLSearchParams({ cron: schedule, time: String(time.getTime()) });
       const { status } = await fetch(`${copies[which]?.url}/cdn-cgi/local/scheduled?${query}`);
@@ -154,7 +150,6 @@ describe("a cron job", { timeout: 60_000 }, () => {
 
   it("of Deno.cron runs once a minute, although two processes trigger it twice", async () => {
     const job = await bundle("deno-deploy/cron.ts");
-    // Deno's schedules have a resolution of one minute.
     const main = await write(
       "fire.mjs",
       `let fire;
@@ -164,7 +159,7 @@ describe("a cron job", { timeout: 60_000 }, () => {
        await fire();
        Deno.exit(0);`,
     );
-    // The program that npm installed for this example.
+    // Use the Deno executable installed for this example.
     const { resolve } = createRequire(example("deno-deploy/package.json"));
     const deno = join(resolve("deno/package.json"), "../bin.cjs");
     const run = () => start(deno, ["run", "--allow-all", main]);

@@ -1,7 +1,7 @@
-/** Passes instantly under virtual time. */
+/** Resolves instantly under virtual time. */
 export const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
-/** A handler that takes `ms`, and counts its runs and how many of them overlap. */
+/** Creates a handler that takes `ms` and tracks its run count and peak concurrency. */
 export function timedWork(ms: number) {
   const counts = { runs: 0, mostAtOnce: 0 };
   let running = 0;

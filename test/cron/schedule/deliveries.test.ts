@@ -14,10 +14,10 @@ const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve,
 
 type Deliver = () => Promise<Outcome<unknown>>;
 
-/** Delivers until the platform takes the answer for success or gives up. Returns whether it was a success. */
+/** Redelivers until the platform sees a success or gives up. Returns whether it succeeded. */
 type Platform = (deliver: Deliver) => Promise<boolean>;
 
-/** QStash: three retries after any status but 2xx, when `Retry-After` says so. */
+/** QStash retries any non-2xx status three times, honoring `Retry-After`. */
 const qstash: Platform = async (deliver) => {
   for (let tries = 0; tries < 4; tries++) {
     const answer = await deliver().then(answerFor, () => new Response(null, { status: 500 }));
@@ -27,7 +27,7 @@ const qstash: Platform = async (deliver) => {
   return false;
 };
 
-/** Calls a function, and again after each pause if it threw. */
+/** Calls a function, retrying after each delay if it throws. */
 const calls =
   (...pausesMs: number[]): Platform =>
   async (deliver) => {
@@ -101,7 +101,7 @@ onEveryEngine("a delivery", (f) => {
     },
   );
 
-  /** Sends messages at once. Returns how many of them ran, and how many QStash takes for done. */
+  /** Sends messages concurrently. Returns how many ran and how many QStash considers done. */
   async function messages(count: number, options: Partial<CronRunOptions> = {}): Promise<number[]> {
     const job = f.name();
     let runs = 0;
@@ -139,7 +139,6 @@ onEveryEngine("a delivery", (f) => {
 
 const HOUR_MS = 3_600_000;
 
-/** A client whose clock shows this time. */
 function clockAt(time: string): ReturnType<typeof movableClock> {
   const clock = movableClock();
   clock.jumpWall(Date.parse(time) - clock.wall());
@@ -174,7 +173,7 @@ onEveryEngine("starts that fit no time of their schedule", (f) => {
 
   it("a daily job without a zone loses no run when its scheduler's clocks change", async () => {
     const job = f.name();
-    // UTC is the time of London's winter, and London fires.
+    // The scheduler runs on London time, which matches UTC in winter.
     for (const time of [
       "03-28T02:00:01+00",
       "03-29T02:00:01+01",

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { ScheduleDialect } from "../../../packages/sdk/cron/schedule/expression.ts";
 import { parseSchedule, timesBetween } from "../../../packages/sdk/cron/schedule/schedule.ts";
 
-// Examples from the documentation of each service, with their next times from 1 December 2026 on, a Tuesday.
+// Examples from each service's documentation, with their scheduled times from Tuesday, December 1, 2026.
 
 type Row = readonly [expression: string, due: string, timeZone?: string];
 
@@ -23,7 +23,7 @@ const SERVICES: Readonly<Record<string, readonly [ScheduleDialect, readonly Row[
       ["0 0 L-30 * *", "12-01T00:00 01-01T00:00 03-01T00:00 05-01T00:00"],
     ],
   ],
-  // docs.deno.com/deploy/cron, whose parser is that of Cloudflare
+  // docs.deno.com/deploy/cron (uses Cloudflare's parser)
   "Deno.cron": [
     "deno",
     [
@@ -126,7 +126,7 @@ describe.each(Object.entries(SERVICES))("a schedule of %s", (_, [dialect, rows])
     const schedule = parseSchedule(expression, { dialect, timeZone });
     const times = timesBetween(schedule, FIRST - 1, Number.POSITIVE_INFINITY, count);
     expect(times.slice(1).map((at) => schedule.atOrBefore(at - 1))).toEqual(times.slice(0, -1));
-    // The stored text has the same meaning without a dialect.
+    // The stored expression means the same without a dialect.
     const { text, timeZone: zone } = parseSchedule(expression, { dialect, timeZone });
     expect(due(text, { timeZone: zone }, count)).toBe(expected);
   });
@@ -174,7 +174,7 @@ describe("without a dialect", () => {
       expect(due("0 9 * * 2-6", { knownBy: "time" }, 5)).toBe(
         "12-01T09:00 12-02T09:00 12-03T09:00 12-04T09:00 12-07T09:00",
       );
-      // The id shows that another service sent it. Cloudflare has no time zones.
+      // An ID or a time zone implies a sender other than Cloudflare, which has no time zones.
       expect(due("0 9 * * 6", { knownBy: "id" }, 1)).toBe("12-05T09:00");
       expect(due("0 9 * * 6", { timeZone: "UTC" }, 1)).toBe("12-05T09:00");
       expect(due("0 9 * * MON", {}, 1)).toBe("12-07T09:00");

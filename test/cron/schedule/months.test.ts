@@ -10,26 +10,26 @@ import { type KnownSchedule, SCHEDULERS, SCHEDULES, type Scheduler } from "./sch
 import { goTo, nextMinute } from "./time.ts";
 
 const firing = fc.record({
-  /** How many scheduled times pass before it without a delivery. */
+  /** How many scheduled runs are skipped before this delivery. */
   gap: fc.oneof(
     { weight: 2, arbitrary: fc.constant(0) },
     { weight: 1, arbitrary: fc.integer({ min: 1, max: 60 }) },
   ),
-  /** Its place within the scheduler's delays. */
+  /** Position within the scheduler's delay range. */
   percentLate: fc.nat(100),
   fails: fc.oneof({ weight: 3, arbitrary: fc.constant(false) }, { weight: 1, arbitrary: fc.constant(true) }),
 });
 type Firing = typeof firing extends fc.Arbitrary<infer T> ? T : never;
 
-/** Also a monthly job then resumes within the 90 days for which it is listed as missed. */
+/** Ensures that even a monthly job resumes within the 90 days it's listed as missed. */
 const MAX_GAP_MS = 58 * DAY_MS;
 
 onEveryEngine("over months", (f) => {
-  // Calls that name no zone, and are fired in another one, warn.
+  // Calls without a time zone log a warning when fired in another zone.
   beforeEach(() => void vi.spyOn(console, "warn").mockImplementation(() => {}));
   afterEach(() => void vi.restoreAllMocks());
 
-  /** A job, and what a person who watches its scheduler knows about it. */
+  /** Creates a job and tracks its expected state. */
   function watch(schedule: KnownSchedule, scheduler: Scheduler, keep: { keepForMs?: number }) {
     const job = f.name();
     const background: Promise<unknown>[] = [];
@@ -49,7 +49,7 @@ onEveryEngine("over months", (f) => {
       expect(listed.map((one) => [one.scheduledAt.getTime(), one.state])).toEqual(withoutSuccess);
     }
 
-    /** Lets scheduled times pass without a delivery, and returns them. */
+    /** Skips scheduled deliveries and returns their times. */
     async function pause(count: number): Promise<number[]> {
       const times: number[] = [];
       const until = next(latest) + MAX_GAP_MS;
@@ -57,7 +57,7 @@ onEveryEngine("over months", (f) => {
         latest = next(latest);
         times.push(latest);
         withoutSuccess.push([latest, "never"]);
-        // The alarm comes at the first time, and is still there at the last.
+        // Check the missed status only after the first and last skipped runs.
         if (times.length > 1 && times.length < count && next(latest) < until) continue;
         await goTo(latest + scheduler.missedAfterMs);
         expect(await status()).toMatchObject({ state: "missed", overdue: true });
@@ -73,7 +73,7 @@ onEveryEngine("over months", (f) => {
       first ??= latest;
       const [earliest, last] = scheduler.delayMs;
       await goTo(latest + earliest + Math.round(((last - earliest) * percentLate) / 100));
-      // Until a run that is as late as usual, nothing is wrong.
+      // A typical delay must not mark the job as overdue.
       if (state !== undefined && skipped.length === 0)
         expect(await status()).toMatchObject({ state, overdue: state === "failed" });
 

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { identify } from "../../../packages/sdk/cron/job/identify.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/check.ts";
 
-/** A field of an expression, and the values that it stands for. */
+/** A cron field and the values it matches. */
 type Field = readonly [text: string, values: readonly number[]];
 
 const every = (step: number, to: number, from = 0) =>
@@ -35,11 +35,11 @@ const delivery = fc.record({
   second: fc.constantFrom(...SECONDS),
   minute: fc.constantFrom(...MINUTES),
   hour: fc.constantFrom(...HOURS),
-  /** How much later than UTC the scheduler fires. The call names no zone. */
+  /** How much later than UTC the scheduler fires. The call doesn't specify a time zone. */
   offsetMinutes: fc.constantFrom(0, 0, 60, -60, 300, -330, -345),
-  /** The firings are those around this hour, where schedules begin and end. */
+  /** Test the runs around this hour, where schedules start and end. */
   aroundHour: fc.constantFrom(0, 8, 9, 10, 12, 17, 18, 19),
-  /** The delays of two machines, as shares of the most that is drawn. */
+  /** Two machines' delays, as percentages of the maximum. */
   percentLate: fc.tuple(fc.nat(100), fc.nat(100)),
   skewMs: fc.constantFrom(undefined, 0, 2000),
   missedAfterMs: fc.constantFrom(undefined, 12 * MINUTE_MS, 2 * HOUR_MS),

@@ -4,13 +4,13 @@ import { type CronRunOptions, createCron } from "../../../packages/sdk/cron/inde
 import { MINUTE_MS } from "../../../packages/sdk/runs/check.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 
-// These calls name no zone, so they warn.
+// Calls without a time zone log a warning.
 beforeEach(() => void vi.spyOn(console, "warn").mockImplementation(() => {}));
 afterEach(() => void vi.restoreAllMocks());
 
 const NINE = Date.UTC(2026, 10, 24, 9);
 
-/** Returns a function that starts one job at any time of its machine's clock. */
+/** Returns a function that starts the job at a given wall-clock time. */
 function createStarter(schedule: string) {
   const store = memoryStore();
   return (wallMs: number, options: Partial<CronRunOptions> = {}) => {

@@ -2,11 +2,11 @@ import type { CronRunOptions } from "../../../packages/sdk/cron/index.ts";
 import { fromCloudflare, fromVercel } from "../../../packages/sdk/cron/platforms/index.ts";
 import { MINUTE_MS } from "../../../packages/sdk/runs/check.ts";
 
-// Schedules and the schedulers that fire them, described without the code under test.
+// Models of schedules and schedulers, independent of the code under test.
 
 export interface KnownSchedule {
   readonly expression: string;
-  /** Whether it is due in this minute, in UTC. */
+  /** Whether a run is due in this UTC minute. */
   isDue(time: Date): boolean;
   readonly isAtMostDaily: boolean;
 }
@@ -30,13 +30,13 @@ export const SCHEDULES: readonly KnownSchedule[] = [
 ];
 
 export interface Scheduler {
-  /** The earliest and the latest start, relative to the scheduled time. */
+  /** Earliest and latest start, relative to the scheduled time. */
   readonly delayMs: readonly [number, number];
-  /** By then, a person would say that the run is missing. */
+  /** The delay after which a run should be considered missed. */
   readonly missedAfterMs: number;
-  /** Whether it is only used with schedules that have at most one time a day. */
+  /** Only use this scheduler with schedules that run at most daily. */
   readonly atMostDaily?: true;
-  /** What a delivery for this time passes to `cron.run`. */
+  /** The options that a delivery passes to `cron.run`. */
   options(expression: string, scheduledAt: number): Partial<CronRunOptions>;
 }
 

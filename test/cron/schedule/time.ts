@@ -9,7 +9,7 @@ export async function goTo(wallMs: number): Promise<void> {
     await new Promise((resolve) => setTimeout(resolve, Math.min(wallMs - Date.now(), MAX_TIMER_MS)));
 }
 
-/** Returns the first whole minute after this moment that the test accepts. */
+/** Returns the first whole minute after `afterMs` that satisfies `accepts`. */
 export function nextMinute(afterMs: number, accepts: (time: Date) => boolean): number {
   let at = (Math.floor(afterMs / MINUTE_MS) + 1) * MINUTE_MS;
   while (!accepts(new Date(at))) at += MINUTE_MS;

@@ -13,7 +13,7 @@ const CHANGES = [
   ["America/New_York", "2026-11-01"],
   ["Australia/Lord_Howe", "2026-04-05"],
   ["Australia/Lord_Howe", "2026-10-04"],
-  // Clocks changed at midnight.
+  // These transitions happened at midnight.
   ["America/Sao_Paulo", "2018-02-18"],
   ["America/Sao_Paulo", "2018-11-04"],
 ] as const;
@@ -95,7 +95,7 @@ it("accepts seconds and nicknames", () => {
   expect(deriveTime(parseSchedule("* * * * *"), at + 45_000, 60_000)).toBe(at + 60_000);
 });
 
-/** The wall-clock time for every minute in a zone, as the platform reports it. */
+/** One minute's wall-clock time in a zone, as the platform reports it. */
 interface WallMinute {
   readonly at: number;
   /** Such as 2026-03-29. */
@@ -133,7 +133,6 @@ function wallMinutes(timeZone: string, from: number, to: number): WallMinute[] {
   return minutes;
 }
 
-/** A cron expression in parts: minutes, hours and weekdays. */
 interface Fields {
   readonly minutes: readonly number[];
   /** `follows`: with an asterisk, runs follow the wall clock. */
@@ -142,9 +141,9 @@ interface Fields {
 }
 
 /**
- * Finds the times at which cron(8) runs the expression, by testing every minute. An expression with `*` for the hour
- * follows the wall clock. Fixed times run once: at the first of two equal times, or at the end of the gap if clocks
- * skip them.
+ * Finds when cron(8) runs the expression by testing every minute. An expression with `*` for the hour follows the wall
+ * clock. Fixed times run once: the first time if the clocks repeat them, or at the end of the gap if the clocks skip
+ * them.
  */
 function dueTimes({ minutes, hours, weekdays }: Fields, wall: readonly WallMinute[]): number[] {
   const matches = ({ minute, hour, weekday }: Pick<WallMinute, "minute" | "hour" | "weekday">) =>
@@ -161,7 +160,7 @@ function dueTimes({ minutes, hours, weekdays }: Fields, wall: readonly WallMinut
     .map(({ at }) => at);
 }
 
-/** The minutes that the clocks skipped between these two. */
+/** Returns the minutes that a clock change skipped between `before` and `now`. */
 function skippedBefore(now: WallMinute, before: WallMinute | undefined) {
   const ofDay = ({ hour, minute }: WallMinute) => hour * 60 + minute;
   if (!before) return [];

@@ -11,7 +11,8 @@ import { Shutdown } from "./shutdown.ts";
 import { type Row, TABLE } from "./table.ts";
 import { applies, type Day, TROUBLES } from "./troubles.ts";
 
-// Each recipe of the table meets each trouble. An unhandled rejection, which would end a process, fails its test.
+// Runs each recipe in the table under each injected fault. An unhandled rejection, which would crash a process, fails
+// the test.
 
 const URLS = ["ACCOUNTS_URL", "API_URL", "PAYMENTS_URL", "POLL_URL", "REPORTS_URL", "SHOP_URL"];
 const SECRETS = ["CRON_SECRET", "LOCK_OPERATOR_KEY", "LOCK_TOKEN_SECRET", "WEBHOOK_SECRET"];
@@ -28,7 +29,7 @@ type Run = (typeof recipes)[number][2];
 
 onEveryEngine("a bad day", (f) => {
   afterEach(() => {
-    // The recipe's process ends.
+    // Simulate the recipe's process exiting.
     vi.clearAllTimers();
     vi.unstubAllEnvs();
     vi.unstubAllGlobals();
@@ -78,13 +79,13 @@ async function beginDay({ gateway }: Fixture, row: Row, run: Run): Promise<Day> 
   const shutdown = new Shutdown();
   const around = surroundings((registered) => Object.assign(app, { registered }), shutdown);
   if (row.call) {
-    // Frameworks start between timers, so time must not leap to their time limits.
+    // Advance virtual time in small steps so it doesn't jump to a framework's startup timeout.
     const smallSteps = setInterval(() => {}, 100);
     await gateway.command("FLUSHALL");
     Object.assign(app, await run(around));
     clearInterval(smallSteps);
   }
-  // Many pages end with a demonstration, which does not count.
+  // Discard the effects of the demo that ends many pages.
   await gateway.command("FLUSHALL");
   [provider, reports] = [new Provider(), ""];
   if (row.data) await gateway.command("MSET", ...Object.entries(row.data).flat());

@@ -10,7 +10,7 @@ import { createClient } from "../../../packages/sdk/client/index.ts";
 import type { Pasted } from "./paste.ts";
 import { askProvider, PROVIDER, sleep, work } from "./provider.ts";
 
-// How clients, schedulers and queues call a recipe.
+// Simulated clients, schedulers, and queues that call recipes.
 
 export const SECRET = "a-secret-that-only-this-test-knows";
 export const EVENT = {
@@ -23,16 +23,16 @@ export const EVENT = {
 };
 const ctx = { waitUntil() {} };
 
-/** Calls a recipe, for the caller's piece of work. It has failed if it throws, or answers with 400 or more. */
+/** Calls a recipe. Throwing or returning a status of 400 or higher is a failure. */
 export type Call = (app: Pasted, caller: Caller) => unknown;
 
-/** Each test begins at this time of a new day. */
+/** Each test starts at this time on a new day. */
 export const DAILY = "0 2 * * *";
 export const scheduledAt = () => new Date(new Date().setUTCHours(2, 0, 0, 0));
 
 export class Caller {
   readonly #gone = new AbortController();
-  /** Names the piece of work, wherever a recipe looks for that. */
+  /** Identifies the operation, wherever a recipe expects an ID. */
   readonly id: string;
   readonly scheduledAt: Date | undefined;
 
@@ -49,7 +49,7 @@ export class Caller {
     this.#gone.abort();
   }
 
-  /** A request with everything that some recipe asks for. */
+  /** Builds a request with everything any recipe needs. */
   request(path = `/invoices/${this.id}/pay`, init: RequestInit = {}): Request {
     const body = JSON.stringify(this.event);
     const headers = {
@@ -68,7 +68,7 @@ export class Caller {
     return this.request("/buy", { headers: {}, body: new URLSearchParams({ key: this.id, item: "book" }) });
   }
 
-  /** Sends that request to a server of Node, over a connection in memory. */
+  /** Sends the request to a Node server over an in-memory connection. */
   async send(target: Server | RequestListener, path = `/invoices/${this.id}/pay`): Promise<Response> {
     const [near, far] = duplexPair();
     near.once("close", () => far.destroy());
@@ -127,7 +127,7 @@ export const queue: Call = async (app, caller) => {
   return { status };
 };
 
-/** The sender has its 200 already, so only the log shows a failure. Nobody handles a rejection in the background. */
+/** The sender already received a 200, so failures only appear in the log. Background rejections go unhandled. */
 export const answeredFirst: Call = async ({ answerFirst }, { event }) => {
   const { calls: errors } = vi.mocked(console.error).mock;
   const before = errors.length;
@@ -137,7 +137,7 @@ export const answeredFirst: Call = async ({ answerFirst }, { event }) => {
   return { status: errors.length > before ? 500 : 200 };
 };
 
-/** Each step is on its last try. workflow-recipe.test.ts has the retries. */
+/** Runs each step as its final attempt. workflow-recipe.test.ts covers retries. */
 export const workflow: Call = ({ Import }, caller) =>
   new Import().run({ payload: caller.event }, { do: (...args: Pasted[]) => args.at(-1)() });
 
@@ -150,7 +150,7 @@ export const overService =
       fetch: async (url, init) => app[name].fetch(new Request(url, init)),
     }).request("document:42", work);
 
-/** A candidate that stops after one turn as the leader, or after a minute without one. */
+/** A candidate that stops after one term as leader, or after a minute without being elected. */
 export const candidate: Call = async ({ lead }) => {
   const stop = new AbortController();
   setTimeout(() => stop.abort(), 60_000);
@@ -172,7 +172,7 @@ export const shipment: Call = (app, caller) => {
   return caller.send(app.server, "/shipments");
 };
 
-/** The model's run is the work. It begins after the response, so a failure is an event in the stream. */
+/** The model call does the work. It starts after the response, so failures appear as stream events. */
 export const chat: Call = async ({ answer }, caller) => {
   const model = new MockLanguageModelV4({
     async doStream() {

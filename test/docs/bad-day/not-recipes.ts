@@ -1,4 +1,4 @@
-/** The code that has no row in the table, by the reason why. */
+/** Samples excluded from the recipe table, grouped by reason. */
 export const NOT_RECIPES: Readonly<Record<string, readonly string[]>> = {
   "It only shows what a call answers, and snippets.test.ts runs it.": [
     "occurrences-deliver",

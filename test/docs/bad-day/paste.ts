@@ -5,11 +5,11 @@ import { ENTRIES } from "../../../scripts/package/entries.ts";
 import { ROOT, sourcesAt } from "./sources.ts";
 import type { Row } from "./table.ts";
 
-/** The names that a recipe declares at its top level, and its default export. */
-// biome-ignore lint/suspicious/noExplicitAny: it is compiled while the test runs. snippets.test.ts checks its types.
+/** A recipe's top-level declarations and default export. */
+// biome-ignore lint/suspicious/noExplicitAny: recipes are compiled at runtime. snippets.test.ts checks their types.
 export type Pasted = any;
 
-/** What a recipe finds around itself: modules that replace the installed ones, and global names. */
+/** The mock modules and globals available to a recipe. */
 export interface Surroundings {
   readonly modules: Readonly<Record<string, unknown>>;
   readonly globals: Readonly<Record<string, unknown>>;
@@ -20,8 +20,8 @@ const LIBRARIES = ["test", "examples/node-servers", "examples/schedulers"].map((
 const require = createRequire(import.meta.url);
 
 /**
- * Prepares a recipe to be run any number of times, each as if in a new process. Call it before virtual time begins, which
- * would not wait for its imports.
+ * Compiles a recipe to run repeatedly, each time as if in a new process. Call this before starting virtual time, which
+ * doesn't wait for imports.
  */
 export async function paste(address: string, { edits = {}, start = "" }: Row) {
   const [source, ...others] = sourcesAt(address);
@@ -54,7 +54,7 @@ export async function paste(address: string, { edits = {}, start = "" }: Row) {
     const load = (name: string) =>
       modules[name] ?? entries[name] ?? require(require.resolve(name, { paths: LIBRARIES }));
     const scope = { ...globals, require: load, exports: {} };
-    // In a block, so that the recipe may declare a global name again.
+    // Use a block so the recipe can shadow globals.
     await new AsyncFunction(...Object.keys(scope), `{${outputText}}`)(...Object.values(scope));
     return scope.exports;
   };

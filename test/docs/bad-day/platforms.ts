@@ -8,23 +8,23 @@ import { askProvider, sleep, work, workWithStatusCode } from "./provider.ts";
 import type { Shutdown } from "./shutdown.ts";
 
 const require = createRequire(import.meta.url);
-/** The stricter version: an error that a route does not pass on is an unhandled rejection there. */
+/** Express 4 is stricter: an error that a route doesn't forward becomes an unhandled rejection. */
 const express = require("express-4");
 
 const ignore = () => {};
 const same = <T>(value: T) => value;
 
 /**
- * Stands in for the platforms, and for whatever needs a socket, since virtual time would not wait for them.
- * test/platforms, test/cron/platforms and test/install run the same code on the real ones.
+ * Mocks the platforms and anything that needs a socket, since virtual time doesn't wait for them. test/platforms,
+ * test/cron/platforms, and test/install run the same code without mocks.
  *
- * @param register - Gets the handler or the server that the recipe hands to its platform.
- * @param shutdown - The signals and the exit of the recipe's process.
+ * @param register - Receives the handler or server that the recipe passes to its platform.
+ * @param shutdown - Simulates process signals and exit.
  */
 export function surroundings(register: (handler: Pasted) => void, shutdown: Shutdown): Surroundings {
   const env = { ...process.env };
   const registerLast = (...args: unknown[]) => register(args.at(-1));
-  // Like the stores that it replaces, it has its database from the code, and so reads no namespace.
+  // Like the stores it replaces, this store is configured in code, so it doesn't read a namespace from the environment.
   const ownStore = () => restStore({ url: env.UPSTASH_REDIS_REST_URL, token: env.UPSTASH_REDIS_REST_TOKEN });
   class TcpClient {
     on = ignore;
@@ -34,7 +34,7 @@ export function surroundings(register: (handler: Pasted) => void, shutdown: Shut
   }
   class Croner {
     constructor(_pattern: string, ...args: Pasted[]) {
-      // Without the option `catch`, Croner leaves the rejection unhandled.
+      // Without the `catch` option, Croner leaves the rejection unhandled.
       const onError = args[0].catch ?? ((error: unknown) => void Promise.reject(error));
       register(() =>
         args
@@ -104,7 +104,7 @@ export function surroundings(register: (handler: Pasted) => void, shutdown: Shut
       },
       navigator: {},
       defineEventHandler: same,
-      // What fragments take from the rest of their page, or leave to the reader.
+      // Names that fragments expect their page or the reader to define.
       idempotent: standalone.idempotent,
       idempotentRun: standalone.idempotentRun,
       locks: createLocks(),

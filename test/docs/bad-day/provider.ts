@@ -3,13 +3,16 @@ export const BREAKDOWN = "the provider has broken down";
 
 export const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
-/** The service at which a recipe's work takes effect. Like a real one, it finishes a request whose sender has left. */
+/**
+ * A mock external service for a recipe's side effects. Like a real service, it finishes requests even if the client
+ * disconnects.
+ */
 export class Provider {
   workMs = 1000;
-  /** What goes wrong with the next request of that kind. */
+  /** The fault to inject into the next matching request. */
   fault: "throw" | "refuse-work" | "refuse-any" | undefined;
   afterWork = () => {};
-  /** How often the work has taken effect. */
+  /** How many times the side effect happened. */
   done = 0;
   mostAtOnce = 0;
   #running = 0;
@@ -42,14 +45,14 @@ export class Provider {
   }
 }
 
-/** The reader's work, for a recipe that looks at the response itself. */
+/** The user's operation, for recipes that check the response themselves. */
 export const askProvider = () => fetch(`${PROVIDER}/work`);
 
-/** The reader's work, which throws if it fails. */
+/** The user's operation, which throws on failure. */
 export async function work(): Promise<void> {
   const { ok, status } = await askProvider();
   if (!ok) throw new Error(`the provider answered ${status}`);
 }
 
-/** The reader's work, as a handler of Lambda. */
+/** The user's operation as a Lambda handler. */
 export const workWithStatusCode = async () => ({ statusCode: (await askProvider()).status });

@@ -1,6 +1,6 @@
-/** How a recipe's process ends. */
+/** Simulates process shutdown for a recipe. */
 export class Shutdown {
-  /** What a server waits for when it closes. */
+  /** The calls that a closing server waits for. */
   readonly calls: Promise<unknown>[] = [];
   readonly #listeners = new Map<string, () => void>();
   readonly #exited = Promise.withResolvers<void>();

@@ -3,9 +3,9 @@ import { join } from "node:path";
 
 export const ROOT = join(import.meta.dirname, "../../..");
 
-/** A block of code in the manual, or a file of an example. */
+/** A code block in the manual, or an example file. */
 export interface Source {
-  /** For a block, the `<!-- id: … -->` comment above it, which is unique in the manual. For an example, its path. */
+  /** The unique `<!-- id: … -->` comment above a block, or an example's path. */
   readonly id: string | undefined;
   readonly file: string;
   readonly line: number;
@@ -22,7 +22,7 @@ export const PAGES = globSync(["README.md", "docs/**/*.md"], {
 });
 const blocks = PAGES.flatMap((file) =>
   [...read(file).matchAll(BLOCK)].flatMap(({ index, input, 1: id, 2: isExcerpt, 3: code = "" }) =>
-    // An excerpt is judged as part of its example.
+    // Excerpts are tested as part of their example.
     isExcerpt ? [] : [{ id, file, line: input.slice(0, index).split("\n").length, code }],
   ),
 );

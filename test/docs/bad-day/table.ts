@@ -30,40 +30,40 @@ import {
 import { askProvider, work, workWithStatusCode } from "./provider.ts";
 import type { TROUBLES } from "./troubles.ts";
 
-/** What a recipe promises. Set a flag, or spare it a trouble, only if its page tells the reader so. */
+/** A recipe's guarantees. Only set a flag or skip a fault if the recipe's page documents that behavior. */
 export interface Row {
   readonly runs: "once" | "in turn" | "side by side";
-  /** Without it, the recipe is a program, and each call runs all of it. */
+  /** If undefined, the recipe is a script, and each call runs all of it. */
   readonly call: Call | undefined;
-  /** The placeholders that a reader replaces, and what with. */
+  /** Placeholders and their replacements. */
   readonly edits?: Readonly<Record<string, string>>;
-  /** The reader's code that starts a server. */
+  /** User code that starts a server. */
   readonly start?: string;
-  /** The reader's keys in Redis. */
+  /** Initial Redis data. */
   readonly data?: Readonly<Record<string, string>>;
-  /** Work that has failed is not tried again. */
+  /** Failed operations aren't retried. */
   readonly neverRetries?: true | "after a throw";
-  /** The caller of slow work gets an error, while the work goes on. */
+  /** A slow operation keeps running, but its caller gets an error. */
   readonly timesOut?: true;
-  /** A duplicate ends without an error while the work still runs. */
+  /** A duplicate returns without an error while the original is still running. */
   readonly skipsDuplicates?: true;
-  /** In an outage, the work runs without the database. */
+  /** During an outage, the operation runs without the database. */
   readonly runsUnlocked?: true;
-  /** The work ends with a write to the database, so an outage makes it fail. */
+  /** The operation ends with a database write, so it fails during an outage. */
   readonly writesLast?: true;
-  /** The time names the piece of work, so another one comes the next day. */
+  /** The scheduled time identifies the operation, so the next one comes a day later. */
   readonly isScheduled?: true;
-  /** An occurrence waits for the run of the one before it. */
+  /** Each occurrence waits for the previous run to finish. */
   readonly queuesRuns?: true;
-  /** It refuses a call without an id. */
+  /** Calls without an ID are rejected. */
   readonly requiresId?: true;
   /** Different events for the same customer or thread run one at a time. */
   readonly serializesEvents?: true;
-  /** The maximum number of concurrent calls that its semaphore allows. */
+  /** The semaphore's concurrency limit. */
   readonly permits?: number;
-  /** How late a duplicate may come. Default: almost a day. */
+  /** How late a duplicate can arrive. Default: almost a day. */
   readonly duplicateAfterMs?: number;
-  /** The troubles that do not apply, and why. */
+  /** The faults that don't apply, and why. */
   readonly spared?: Partial<Record<keyof typeof TROUBLES, string>>;
 }
 
@@ -84,9 +84,9 @@ const sideBySide = rowThatRuns("side by side");
 const program = undefined;
 
 const edit = (placeholder: string, own: string) => ({ edits: { [placeholder]: own } });
-/** Puts the reader's work in front of this statement or comment. */
+/** Inserts `work()` before this statement or comment. */
 const workAt = (statement: string) => edit(statement, `await work(); ${statement}`);
-/** Puts it into the function that begins so. */
+/** Inserts `work()` into the function that starts with `head`. */
 const workIn = (head: string) =>
   edit(
     head,
@@ -110,7 +110,7 @@ const inNest = (module: string) => ({
     await (await NestFactory.create(${module}, { logger: console })).listen(3000);`,
 });
 const notRenewed = spare("the work is slow", "Like the original, it does not renew.");
-/** A server closes its client when it stops, and not after each call. */
+/** A server closes its client on shutdown, not after each call. */
 const keptOpen = edit("await locks.close();", "");
 const inExpress = edit(
   "app.post(",
@@ -134,10 +134,10 @@ const twoNamespaces = {
 const ownDatabase = {
   edits: { '"http://127.0.0.1:8079"': "process.env.UPSTASH_REDIS_REST_URL", "local-token": TOKEN },
 };
-/** A reader's request to a provider of tokens, which does not look at the status. */
+/** A token refresh request that ignores the response status. */
 const refresh = async () => (await askProvider()).json();
 
-/** The recipes, by their address: see `sourcesAt`. */
+/** Recipes, keyed by address (see `sourcesAt`). */
 // biome-ignore format: a line for each recipe
 export const TABLE: Readonly<Record<string, Row>> = {
   "examples/aws-lambda/src/handler.ts": once(lambda),

@@ -7,17 +7,17 @@ import type { Row } from "./table.ts";
 
 export type DatabaseState = "up" | "down" | "out of quota";
 
-/** One recipe that has been started, with an empty database. */
+/** A running recipe that starts with an empty database. */
 export interface Day {
   readonly row: Row;
   readonly provider: Provider;
-  /** The pieces of work that callers have asked for. */
+  /** IDs of the operations that callers requested. */
   readonly ids: ReadonlySet<string>;
   /** Sends SIGTERM, and resolves when the process exits. */
   terminate(): Promise<void>;
-  /** Resolves to whether the caller was told of a success. */
+  /** Resolves to whether the caller saw a success. */
   call(caller?: Caller): Promise<boolean>;
-  /** All that was logged, thrown or answered. */
+  /** Everything logged, thrown, or sent in a response. */
   reports(): string;
   setDatabase(state: DatabaseState): void;
   keys(pattern: string): Promise<unknown>;
@@ -25,7 +25,7 @@ export interface Day {
 
 type Trouble = (day: Day) => Promise<void>;
 
-/** Longer than any lease of a recipe, unless something still renews it. */
+/** Longer than any recipe's lease, unless it's still being renewed. */
 const LONGEST_LEASE_MS = 11 * 60_000;
 
 const failingWork =
@@ -72,7 +72,7 @@ const spoiledReply =
     expect([await call(), provider.done]).toEqual([true, 1]);
   };
 
-/** After each of them, the runner checks that no work has overlapped or was repeated, and that no lock is left. */
+/** Fault scenarios. After each, the runner checks for overlapping or duplicate work and leaked locks. */
 export const TROUBLES = {
   "the work throws": failingWork("throw"),
   "the provider refuses the first request": failingWork("refuse-any"),
@@ -80,7 +80,7 @@ export const TROUBLES = {
 
   async "the work is slow"({ row, provider, call }) {
     provider.workMs = 45_000;
-    // The second caller comes when a lease that nobody renews has ended.
+    // The second caller arrives after an unrenewed lease would have expired.
     const [first] = await Promise.all([call(), sleep(35_000).then(() => call()), sleep(provider.workMs)]);
     expect(first, "the answer to slow work").toBe(!row.timesOut);
   },
@@ -178,7 +178,7 @@ export const TROUBLES = {
   },
 } satisfies Record<string, Trouble>;
 
-/** Some troubles test a promise that only some recipes make. */
+/** Some scenarios test guarantees that not every recipe makes. */
 export function applies(trouble: string, row: Row, address: string): boolean {
   const contains = (text: string) => sourcesAt(address).some(({ code }) => code.includes(text));
   const conditions: Record<string, boolean> = {

@@ -33,7 +33,7 @@ export type QuorumClientOptions = QuorumOptions &
   Omit<Partial<LocksOptions>, "clock" | "waitUntil"> & { readonly retries?: number };
 
 export interface QuorumFixture {
-  /** The databases of the quorum, each with its own gateway. */
+  /** The quorum's databases, each with its own gateway. */
   readonly nodes: readonly Node[];
   client(options?: QuorumClientOptions): QuorumClient;
   name(): string;
@@ -59,7 +59,7 @@ export function onNodes(title: string, count: number, tests: (fixture: QuorumFix
   });
 }
 
-/** Long enough that a busy machine does not count as a failed node. Tests of failures set their own limit. */
+/** Long enough that a busy machine isn't mistaken for a failed node. Failure tests set their own timeout. */
 const PATIENT_MS = 15_000;
 
 function connect(nodes: readonly Node[], options: QuorumClientOptions): QuorumClient {

@@ -6,13 +6,13 @@ import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
 import { cronClient, fails } from "../../client.ts";
 import { goTo } from "../../schedule/time.ts";
 
-// The `scheduled` handlers that Workers have before they are wrapped.
+// Tests wrapping a Worker's existing `scheduled` handler.
 
 const [MINUTELY, NIGHTLY] = ["* * * * *", "0 0 * * *"];
 const work = (ms: number) => goTo(Date.now() + ms);
 const midnight = () => Math.ceil(Date.now() / DAY_MS) * DAY_MS;
 
-/** Like the native classes, it has its members on the prototype, and they need their own object. */
+/** As in the native classes, members live on the prototype and require the original `this`. */
 class Controller {
   readonly #fired: readonly [string, number];
   #mayRetry = true;
@@ -149,7 +149,7 @@ onEveryEngine("an existing Worker", (f) => {
   it.each([
     [1000, 0],
     [35_000, 0],
-    // This lease outlasts a whole minute, whose delivery gives way to the next one.
+    // This lease spans a whole minute, so that minute's delivery gives up when the next is due.
     [4 * MINUTE_MS - 1000, 1],
   ])(
     "that crashes after %i ms loses %i later runs of a job for every minute, and logs why it waits",

@@ -20,7 +20,7 @@ function contextFor(timeoutMs: number, awsRequestId: string = crypto.randomUUID(
   return { awsRequestId, getRemainingTimeInMillis: () => Math.max(end - Date.now(), 0) } as Context;
 }
 
-/** How Lambda sees the invocation end. */
+/** Returns the invocation's outcome as Lambda sees it. */
 function invoke(
   handler: (event: never, context: Context) => Promise<unknown>,
   event: unknown,

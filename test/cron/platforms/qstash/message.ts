@@ -18,7 +18,7 @@ export interface MessageOptions {
 /** QStash pads its digests. */
 export const digestOf = (body: string) => `${createHash("sha256").update(body).digest("base64url")}=`;
 
-/** A request as QStash sends it. signature.test.ts checks that QStash's own `Receiver` accepts it. */
+/** Builds a QStash request. signature.test.ts checks that QStash's own `Receiver` accepts it. */
 export async function message(id: string | undefined, options: MessageOptions = {}): Promise<Request> {
   const { url = ROUTE_URL, key = KEYS.QSTASH_CURRENT_SIGNING_KEY, alg = "HS256", body = BODY } = options;
   const iat = Math.floor(Date.now() / 1000);

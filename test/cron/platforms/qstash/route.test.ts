@@ -59,7 +59,7 @@ onEveryEngine("withQStash", (f) => {
       return response;
     });
     expect(await route(request, params)).toBe(response);
-    // A streaming response may still be using it.
+    // A streaming response may still be using the signal.
     expect(signal?.aborted).toBe(false);
   });
 

@@ -7,7 +7,7 @@ import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
 import { cronClient, fails } from "../../client.ts";
 import { goTo } from "../../schedule/time.ts";
 
-// The cron routes that apps have before they are wrapped. Those with `(req, res)` are in node-routes.test.ts.
+// Tests wrapping an app's existing cron routes. node-routes.test.ts covers `(req, res)` routes.
 
 const CRON_SECRET = "0123456789abcdef";
 const NIGHTLY = "0 0 * * *";
@@ -184,7 +184,7 @@ onEveryEngine("an existing route", (f) => {
     await goTo(Date.now() + 30 * MINUTE_MS);
     expect((await route(delivery(backup))).status).toBe(200);
     expect(fn).toHaveBeenCalledOnce();
-    // Vercel leaves out the next night.
+    // Vercel skips the next night.
     await goTo(Date.now() + DAY_MS);
     await route(delivery(backup));
     expect(fn).toHaveBeenCalledTimes(2);

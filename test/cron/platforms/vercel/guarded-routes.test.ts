@@ -5,9 +5,9 @@ import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../../support/order.ts";
 import { distantHour } from "../../../support/stalls.ts";
 
-// Routes that check their caller themselves, and that a second scheduler calls too.
+// Tests routes that do their own authentication and are also called by a second scheduler.
 
-/** As `openssl rand -base64` writes it, with characters that a query may or may not escape. */
+/** Like `openssl rand -base64` output, with characters that a query string may or may not escape. */
 const CRON_SECRET = "k3+Zq/0123456789ab==";
 const NIGHTLY = `0 ${distantHour()} * * *`;
 
@@ -39,7 +39,7 @@ describe("a handler that refuses the backup trigger", () => {
     const route = withVercelCron("job", handler, { ...options, backoff: { firstMs: 1 } });
     const refused = await route(delivery());
     expect([refused.status, await refused.text()]).toEqual([status, "who are you?"]);
-    // Another attempt would be refused too.
+    // A retry would be rejected too.
     expect(handler).toHaveBeenCalledOnce();
     expect(await (await route(delivery("", fromVercel))).text()).toBe("sent");
     expect(await states()).toEqual(["failed", "succeeded"]);

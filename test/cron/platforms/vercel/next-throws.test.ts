@@ -3,13 +3,13 @@ import { expect, it, vi } from "vitest";
 import { createOnce } from "../../../../packages/sdk/cron/index.ts";
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
 
-// What the installed Next.js throws, and whether it accepts what a repetition throws.
+// Tests the errors that the installed Next.js throws, and whether it recognizes them when replayed.
 
 interface Navigation {
   redirect(url: string, type?: "push" | "replace"): never;
   permanentRedirect(url: string): never;
   notFound(): never;
-  /** Throws the errors that Next handles itself, and returns for others. */
+  /** Rethrows only the errors that Next.js handles itself. */
   unstable_rethrow(error: unknown): void;
 }
 

@@ -8,7 +8,7 @@ import { gate } from "../../../support/order.ts";
 import { serve } from "../../../support/serve.ts";
 import { distantHour } from "../../../support/stalls.ts";
 
-// Routes that get `(req, res)`, as in the pages router of Next.js, in Vercel's api folder and in Express.
+// Tests `(req, res)` routes, as in the Next.js Pages Router, Vercel's api folder, and Express.
 
 const CRON_SECRET = "0123456789abcdef";
 const HEADERS = {
@@ -27,7 +27,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-/** Serves the route. `states` waits until it has handled all requests, and returns its runs, the oldest first. */
+/** Serves the route. `states` waits for all requests to finish and returns the runs, oldest first. */
 async function start(route: (req: IncomingMessage, res: ServerResponse) => Promise<unknown>) {
   const handled: Promise<unknown>[] = [];
   const server = await serve((req, res) => void handled.push(route(req, res)));
@@ -136,7 +136,7 @@ it("withVercelCron has failed if its handler begins a response and then passes o
   }
   const route = withVercelCron("job", handler, options);
   const next = vi.fn();
-  // Express closes the connection then, and never ends the response.
+  // In this case, Express closes the connection without ending the response.
   const { call, states } = await start((req, res) =>
     route(
       req,
@@ -149,7 +149,7 @@ it("withVercelCron has failed if its handler begins a response and then passes o
   expect(next.mock.calls).toEqual([[error]]);
 });
 
-/** Serves the route in Express, with an error handler that answers later, and with a status that says nothing of the error. */
+/** Serves the route in Express. The error handler responds asynchronously, without an error status. */
 function startInExpress(route: RequestHandler) {
   const onError: ErrorRequestHandler = (error, _req, res, next) =>
     res.headersSent ? next(error) : void setImmediate(() => res.send("sorry"));

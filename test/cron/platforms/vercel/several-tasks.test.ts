@@ -6,7 +6,7 @@ import { gate } from "../../../support/order.ts";
 import { cronClient } from "../../client.ts";
 import { goTo } from "../../schedule/time.ts";
 
-// One route that serves several tasks, each as a job of its own.
+// Tests one route that runs multiple tasks as separate jobs.
 
 const CRON_SECRET = "0123456789abcdef";
 const [NIGHTLY, HOURLY] = ["0 0 * * *", "0 * * * *"];
