@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 
-// What `pnpm update -r --latest` moves or leaves behind without a word.
+// Checks versions that `pnpm update -r --latest` silently bumps or skips.
 
 const manifestIn = (folder: string) =>
   JSON.parse(readFileSync(new URL(`../${folder}/package.json`, import.meta.url), "utf8"));

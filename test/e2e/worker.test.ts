@@ -74,7 +74,7 @@ test("P3 after a lost connection, a client gets its lease again by Idempotency-K
   await release("come-back", lease);
 });
 
-/** Sends a request over a connection that the test can cut, which `fetch` does not allow. */
+/** Sends a request over a raw socket so the test can drop the connection, which `fetch` doesn't allow. */
 function rawPost(path: string, content: object): Socket {
   const { hostname, port, host } = new URL(worker.url);
   const socket = connect(Number(port), hostname);

@@ -28,7 +28,7 @@ const OUTAGES: readonly [string, FetchFault, object][] = [
 ];
 
 onEveryEngine("isFirst under faults", (f) => {
-  /** A store whose server has the script, so that a fault hits the request that runs it. */
+  /** Creates a store and preloads the script, so an injected fault hits the request that runs it. */
   async function connect(fetch?: typeof globalThis.fetch) {
     const network = faultyFetch(fetch);
     const store = restStore({ url: f.gateway.url, token: TOKEN, fetch: network.fetch });
@@ -49,7 +49,7 @@ onEveryEngine("isFirst under faults", (f) => {
     },
   );
 
-  /** A call with a short time whose reply is lost. Its repetition arrives after that time, and after `meanwhile`. */
+  /** Drops the reply to a call with a short `forMs`. The retry arrives after the key expires and `meanwhile` runs. */
   async function repeatLate(key: string, meanwhile: () => Promise<unknown>): Promise<boolean> {
     let tries = 0;
     const { store } = await connect(async (url, init) => {

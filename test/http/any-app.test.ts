@@ -11,7 +11,7 @@ import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { byAnn } from "./app.ts";
 
-// Apps are drawn at random, and a caller sends one request again and again. The app counts what its handler does.
+// Generates random apps, sends each one the same request repeatedly, and counts what the handler does.
 
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 const LOCK_AT_MOST_MS = 2000;
@@ -29,19 +29,19 @@ const headersOf = ({ retryAfter }: Answer): Record<string, string> =>
 const responseOf = (given: Answer) =>
   new Response("other", { status: given.status, headers: headersOf(given) });
 const exceptionOf = (given: Answer) => new HTTPException(given.status as 500, { res: responseOf(given) });
-/** The status stays in the context, where a later response may find it. */
+/** Sets the status on the context, where a later response may inherit it. */
 function respondWithStatus(c: Context, given: Answer): Response {
   c.status(given.status as 500);
   if (given.retryAfter) c.header("retry-after", "1");
   return c.json("other");
 }
-/** Mostly a status that would free the key if it were taken for the handler's. */
+/** Usually a status that would release the key if it were mistaken for the handler's. */
 const errorAnswer = fc.oneof(
   answer.filter(({ status }) => status >= 400),
   fc.constant({ status: 408, retryAfter: false }),
 );
 
-/** The middleware of others, by what it does. */
+/** Third-party middleware, keyed by behavior. */
 const OTHERS = {
   timeout: (given) => timeout(TIMEOUT_MS, () => exceptionOf(given)),
   "a race": (given) => (_, next) => Promise.race([next(), pause(TIMEOUT_MS).then(() => responseOf(given))]),
@@ -101,7 +101,7 @@ const scene = fc.record({
   between: others,
   after: others,
   shape: fc.constantFrom("plain", "catch-all", "mounted", "combined", "all combined"),
-  /** What `onError` makes of errors that have no status. */
+  /** The response from `onError` for errors without a status. */
   onError: errorAnswer,
   onErrorSetsStatus: fc.boolean(),
   callerLeaves: fc.boolean(),
@@ -116,7 +116,7 @@ const scene = fc.record({
 type Scene = typeof scene extends fc.Arbitrary<infer T> ? T : never;
 type HandlerRun = Scene["runs"][number];
 
-/** What the pages say frees a key. Only the handler knows what it did. */
+/** Whether the docs say this response releases the key. Only the handler knows what it did. */
 function saysNothingWasDone({ answer: { status, retryAfter }, how }: HandlerRun): boolean {
   if (how === "throws an Error" || how === "c.json without a status" || status < 400) return false;
   return retryAfter || [401, 408, 409, 429].includes(status);
@@ -141,7 +141,7 @@ function respond(
   if (given.retryAfter) c.header("retry-after", "1");
   if (how === "streams")
     return streamText(c, async (body) => void (await Promise.all([body.write("streamed"), work(streamMs)])));
-  // More than is collected, and only after a timeout may have answered.
+  // Writes more than the middleware buffers, and only after a timeout may have responded.
   return stream(c, async (body) => {
     await work(streamMs);
     for (let part = 0; part < 4; part++) await body.write("x".repeat(40_000));
@@ -180,7 +180,7 @@ function createApp(
   return app;
 }
 
-/** Sends the request after each gap, and waits until all handlers have ended. */
+/** Sends the request after each gap, then waits for all handlers to finish. */
 async function play(drawn: Scene, store: Store, guard?: MiddlewareHandler) {
   const seen = { runs: 0, effects: 0, running: 0, mostAtOnce: 0 };
   async function work(ms: number): Promise<void> {
@@ -212,18 +212,18 @@ async function play(drawn: Scene, store: Store, guard?: MiddlewareHandler) {
 
 onEveryEngine("any app", (fixture) => {
   const store = () => restStore({ url: fixture.gateway.url, token: TOKEN });
-  // A scene lasts several seconds.
+  // Each scenario takes several seconds.
   const numRuns = inject("time") === "virtual" ? 150 : 4;
-  /** Inside one `every()` nobody can tell the handler's response from that of a middleware, unless that is thrown. */
+  /** Inside one `every()`, a middleware's response is indistinguishable from the handler's unless it's thrown. */
   const canBeFollowed = ({ shape, between, after }: Scene) =>
     shape !== "all combined" ||
     [...between, ...after].every(({ kind }) => ["timeout", "validator", "audit log"].includes(kind));
 
-  /** Nor can a late stream be seen there, if a timeout in front has returned its response in place of throwing. */
+  /** Inside one `every()`, a late stream is invisible if an upstream timeout returns instead of throwing. */
   const hidesLateStream = ({ shape, before }: Scene) =>
     shape === "all combined" && before.some(({ kind }) => kind.startsWith("a race"));
 
-  /** In other apps the lock may last for `maxHoldMs`: a middleware in front of ours can drop a stream unread. */
+  /** In other apps, upstream middleware can drop a stream unread, so the lock may be held for `maxHoldMs`. */
   function showsEveryEnd({ shape, before, between, after }: Scene): boolean {
     const mayDrop = ["replaces the response", "throws after", "slow after"];
     return (
@@ -256,14 +256,14 @@ onEveryEngine("any app", (fixture) => {
       if (runs > 1) repeated++;
     });
     await fc.assert(property, { numRuns });
-    // Keys are freed, too: never running again would also keep the promise.
+    // Check that keys get released, because never rerunning the handler would also pass.
     expect(repeated).toBeGreaterThanOrEqual(Math.floor(numRuns / 20));
   });
 
   it("runs one handler at a time behind lockRoute", { timeout: TEST_LIMIT_MS }, async () => {
     const scenes = scene.filter((drawn) => canBeFollowed(drawn) && !hidesLateStream(drawn));
     const property = fc.asyncProperty(scenes, fc.boolean(), async (drawn, hasKeys) => {
-      // Each request is another caller's, so that only the lock keeps them apart.
+      // Each request gets its own scope, so only the lock prevents overlap.
       const guard = hasKeys ? createGuard(drawn, () => crypto.randomUUID()) : undefined;
       const { mostAtOnce } = await play({ ...drawn, locked: true }, store(), guard);
       expect(mostAtOnce).toBeLessThanOrEqual(1);
@@ -274,7 +274,7 @@ onEveryEngine("any app", (fixture) => {
   it("frees the lock when the work has ended", { timeout: TEST_LIMIT_MS }, async () => {
     const scenes = scene.filter(showsEveryEnd);
     const property = fc.asyncProperty(scenes, fc.boolean(), async (drawn, hasKeys) => {
-      // A stream that is cancelled at this limit has no end that can be seen.
+      // Raise `lockAtMostForMs`, because a stream canceled at that limit has no observable end.
       const guard = hasKeys ? createGuard(drawn, () => crypto.randomUUID(), 60_000) : undefined;
       const { name } = await play({ ...drawn, locked: true }, store(), guard);
       const lease = await createLocks({ store: store() }).acquire(name, { waitMs: 2000 });

@@ -12,14 +12,13 @@ import { type Fixture, TOKEN } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";
 import { type Serving, serve } from "../support/serve.ts";
 
-/** What a handler does with an accepted request. */
 type Work = (c: Context, run: IdempotentRun | undefined) => Response | Promise<Response>;
 
-/** An app that accepts payments. Several apps share a database. */
+/** A payment app. Multiple apps share a database. */
 export interface App {
-  /** The key of its requests, unless one is given. */
+  /** The default idempotency key. */
   readonly key: string;
-  /** How often the handler has run, in all apps that share this counter. */
+  /** Handler runs across all apps that share this counter. */
   readonly runs: { count: number };
   readonly network: ReturnType<typeof faultyFetch>;
   readonly hono: Hono;
@@ -29,7 +28,7 @@ export interface App {
 export interface Sent {
   readonly method?: string;
   readonly path?: string;
-  /** `null` for none. */
+  /** `null` omits the key. */
   readonly key?: string | null;
   readonly user?: string;
   readonly body?: BodyInit;
@@ -41,11 +40,11 @@ export interface AppOptions {
   readonly work?: Work;
   readonly runs?: { count: number };
   readonly options?: Partial<Omit<Extract<IdempotencyOptions, { store: unknown }>, "store">>;
-  /** The middleware of the route. Default: `guard` alone. */
+  /** The route's middleware. Default: only `guard`. */
   readonly around?: (guard: MiddlewareHandler) => readonly MiddlewareHandler[];
 }
 
-/** The response contains the number of the run, to distinguish replays from new runs. */
+/** The default handler. `appOver` adds the run number in `x-run` to distinguish replays from new runs. */
 const pay: Work = (c) =>
   c.json({ paid: true }, 201, { location: "/payments/1", "set-cookie": "session=secret" });
 
@@ -97,21 +96,21 @@ export function serveApp(
   return serve(getRequestListener(app.fetch, options));
 }
 
-/** The headers of a request by Ann, with a new key unless one is given. */
+/** Headers for a request from Ann, with a new key by default. */
 export const byAnn = (key: string = crypto.randomUUID()) => ({
   authorization: "Bearer ann",
   "content-type": "application/json",
   "idempotency-key": key,
 });
 
-/** Returns what a refusal says, such as `409 in-progress, retry after 5 s`. */
+/** Summarizes an error response, such as `409 in-progress, retry after 5 s`. */
 export async function told(answer: Response): Promise<string> {
   const { code } = (await answer.json()) as { code: string };
   const retryAfter = answer.headers.get("retry-after");
   return `${answer.status} ${code}${retryAfter === null ? "" : `, retry after ${retryAfter} s`}`;
 }
 
-/** An app whose handler has begun a request and waits until the test lets it continue. */
+/** Creates an app whose handler is blocked mid-request until the test calls `open`. */
 export async function busyApp(
   fixture: Fixture,
   { work = (c) => c.text("done"), ...options }: AppOptions = {},

@@ -320,7 +320,7 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     mounted.post("/chat", lockRoute(fixture.name(), { store, timeoutMs: 50 }), async (c) => {
       await timedOut.opened;
       return streamText(c, async (stream) => {
-        // More than the buffers take, so it goes on only if the body is read.
+        // This exceeds the stream's buffers, so it blocks unless the body is read.
         for (let i = 0; i < 10; i++) await stream.write("word");
         written.open();
         await finish.opened;
@@ -482,7 +482,7 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
   });
 });
 
-/** A timeout that returns a response. Hono's throws an error. */
+/** A timeout that returns a response, unlike Hono's, which throws. */
 const racing: MiddlewareHandler = async (c, next) => {
   const slow = pause(500).then(() => c.text("slow", 504));
   return await Promise.race([next(), slow]);

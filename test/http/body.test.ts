@@ -7,7 +7,7 @@ import { idempotency } from "../../packages/sdk/http/hono/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { byAnn, serveApp } from "./app.ts";
 
-/** Runs the handler for each request. */
+/** Middleware that always runs the handler. */
 const guard = idempotency({
   once: () => (_key, fn) =>
     Promise.resolve(fn({} as never)).then((result) => ({
@@ -199,7 +199,7 @@ onEveryEngine("a request that was refused before its handler began", (fixture) =
     ],
   ])("is not that of a handler which hides a later route and %s", async (_, respond) => {
     const charge = vi.fn();
-    // The proxy has as many parameters as the function.
+    // A proxy preserves the function's parameter count.
     const handler = new Proxy(respond, {
       apply(target, _this, args) {
         charge();

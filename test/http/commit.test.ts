@@ -8,7 +8,7 @@ import { gate } from "../support/order.ts";
 import { current, storeOf } from "../support/releases.ts";
 import { byAnn } from "./app.ts";
 
-// `commit()` and nested wrappers around fetch handlers. forms/commit.test.ts has the other frameworks.
+// Tests `commit()` and nested wrappers with fetch handlers. See forms/commit.test.ts for other frameworks.
 
 type Route = (request: Request) => Promise<Response>;
 type Options = IdempotentOptions<[Request]>;
@@ -19,7 +19,7 @@ function commit(request: Request): void {
   (idempotentRun(request) ?? expect.unreachable("the request has no run")).commit();
 }
 
-/** Returns a function that sends one key again and again, and describes the response. */
+/** Returns a function that sends a request, always with the same key, and summarizes the response. */
 function callerOf(route: Route) {
   const headers = byAnn();
   return async (user = "ann") => {
@@ -36,7 +36,7 @@ onEveryEngine("the run of a request", (fixture) => {
     idempotent(handler, { store: storeOf(current, fixture), ...options });
   const byUser: Options = { scope: (request) => request.headers.get("user") };
 
-  /** A handler whose first run outlasts its key. */
+  /** A handler whose first run hangs past the key's expiration. */
   function stuckAtFirst() {
     const handler = vi.fn<Route>(async () => new Response("paid"));
     return handler.mockImplementationOnce(() => new Promise(() => {}));

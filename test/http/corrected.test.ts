@@ -9,7 +9,7 @@ import { byAnn, told } from "./app.ts";
 onEveryEngine("a key whose response has asked for a correction", (fixture) => {
   const newOnce = () => createOnce({ store: storeOf(current, fixture) });
 
-  /** A route that confirms any code but "wrong". All of its requests have one key. */
+  /** A route that confirms any code except "wrong". All requests use the same key. */
   function route(answerWrong: () => Response) {
     const headers = byAnn();
     const runs: string[] = [];

@@ -62,7 +62,7 @@ onEveryEngine("a request with an Idempotency-Key, with failures", (fixture) => {
     },
   );
 
-  /** A request has begun, its process has lost the store, and the key's lease has expired. */
+  /** Simulates a crash: the process loses its store mid-request, and the key's lease expires. */
   async function afterCrash(options: AppOptions["options"]) {
     const runs = { count: 0 };
     const crashed = await busyApp(fixture, { runs, options: { ...SHORT, ...options } });
@@ -123,7 +123,7 @@ onEveryEngine("a request with an Idempotency-Key, with failures", (fixture) => {
 });
 
 onEveryEngine("a store that is silent after the work is done", (fixture) => {
-  /** The handler's last act is to cut the connection to the store. */
+  /** The handler cuts the connection to the store just before returning. */
   function appWith() {
     const network = faultyFetch();
     const store = restStore({ url: fixture.gateway.url, token: TOKEN, fetch: network.fetch });

@@ -5,14 +5,14 @@ import { timeout } from "hono/timeout";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
 
-// An app for any runtime, whose handlers end after their caller has got a 504. Each server has a `Response` of its own,
-// and treats one that it has sent in its own way. The test names its servers in headers.
+// An app whose handlers finish after the client receives a 504. It runs in any runtime, because each server has its own
+// `Response` and treats a sent one differently. The test passes its server URLs in headers.
 
 const TIMEOUT_MS = 100;
 const store = (c: Context) =>
   restStore({ url: c.req.header("x-gateway") ?? "", token: c.req.header("x-token") ?? "" });
 
-/** Tells the test that the handler has come this far, and waits until it may go on. */
+/** Reports this checkpoint to the test and waits for permission to continue. */
 async function reach(c: Context, point: string): Promise<void> {
   await (await fetch(`${c.req.header("x-points")}/${point}`)).text();
 }

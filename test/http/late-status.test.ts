@@ -7,7 +7,7 @@ import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";
 import { byAnn } from "./app.ts";
 
-// `c.status()` lasts for the request, so the status of a timeout can pass to the handler's response.
+// `c.status()` persists for the whole request, so a timeout's status can leak into the handler's response.
 
 const withStatus: ErrorHandler = (error, c) => {
   c.status(500);

@@ -10,7 +10,7 @@ import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";
 import { byAnn } from "./app.ts";
 
-// What a handler gives after its caller has got the 504.
+// Tests handlers that finish after the client has received a 504.
 
 const PATIENCE = { timeout: 15_000, interval: 250 };
 const PLACES = ["the app", "a mounted app", "an app that is mounted twice"] as const;
@@ -31,7 +31,7 @@ function createApp(place: (typeof PLACES)[number], steps: unknown[], inFront?: M
 
 const brotli: MiddlewareHandler = async (c, next) => {
   await next();
-  // Replays are left as they are, so that the test sees what was stored.
+  // Leave replays uncompressed so the test sees what was stored.
   if (c.res.status !== 504) return;
   const plain = await c.res.arrayBuffer();
   c.res = c.body(new Uint8Array(brotliCompressSync(plain)), 504);
@@ -256,7 +256,7 @@ onEveryEngine("a late response", (fixture) => {
     );
   });
 
-  /** A timeout that returns its response, which then looks like one that a step has set. */
+  /** A timeout that returns its response, which then looks like it came from a step in the chain. */
   const racing =
     (begun: Promise<void>): MiddlewareHandler =>
     (_, next) =>

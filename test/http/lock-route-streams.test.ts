@@ -9,7 +9,7 @@ const EVENTS = { "content-type": "text/event-stream" };
 const advance = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 onEveryEngine("a stream behind lockRoute", (f) => {
-  /** Delays the release, so a check would overtake it if nothing waited for it. */
+  /** Delays the release, so an assertion would see the lock held unless the release is awaited. */
   const slowFetch: typeof fetch = (...request) => advance(200).then(() => fetch(...request));
 
   /** Sends a request whose response starts with a chunk of `bytes`. The test writes the rest. */

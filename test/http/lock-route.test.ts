@@ -34,7 +34,7 @@ onRealEngine("a route under a lock", (fixture) => {
       async (c, lease) => {
         entered++;
         most = Math.max(most, ++inside);
-        // Stays until every other request has entered or is queued, so that all have had their chance to overlap.
+        // Wait until every other request has entered or queued, so they all get a chance to overlap.
         await vi.waitFor(async () => {
           const { waiting } = await observer.inspect(`invoice:${id}`);
           expect(entered + waiting).toBe(10);
@@ -135,7 +135,7 @@ onRealEngine("a route under a lock", (fixture) => {
       async (c) => {
         await answered.opened;
         return streamText(c, async (stream) => {
-          // More than a stream buffers, so this goes on only if the body is read.
+          // This exceeds the stream's buffer, so it blocks unless the body is read.
           for (let i = 0; i < 10; i++) await stream.write("part");
           wrote.open();
           await finish.opened;

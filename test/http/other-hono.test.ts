@@ -8,7 +8,7 @@ import { AS_OPERATOR, OPERATOR } from "../../packages/service/server/test-servic
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { byAnn } from "./app.ts";
 
-/** The same version, but another copy: the CommonJS build has its own classes and symbols. */
+/** A second copy of the same Hono version. The CommonJS build has its own classes and symbols. */
 const other = createRequire(import.meta.url)("hono") as { Hono: new () => Hono };
 const { validator } = createRequire(import.meta.url)("hono/validator") as typeof import("hono/validator");
 

@@ -17,7 +17,7 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
     const first = await app.send();
     expect(first.headers.get("set-cookie")).toBe("session=secret");
     expect(first.headers.has("idempotent-replayed")).toBe(false);
-    // From another process, and without quotes around the key, as many clients send it.
+    // Also retry from another process, and with the key unquoted, as many clients send it.
     for (const [from, sent] of [
       [app, app.key],
       [appOver(fixture, { runs: app.runs }), app.key],

@@ -3,7 +3,7 @@ import { type IdempotentOptions, idempotent } from "../../packages/sdk/http/inde
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { told } from "./app.ts";
 
-// With the options that a webhook needs, nothing but the key stands between a request and the work.
+// With the options a webhook needs, the key is the only check before the handler runs.
 
 function webhook(key: IdempotentOptions<[Request]>["key"] & {}, result: unknown = new Response()) {
   const fulfil = vi.fn((_: Request) => result as Response);

@@ -3,7 +3,7 @@ import { streamText } from "hono/streaming";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { type IdempotentRun, idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
 
-// A Worker whose bindings come with each request, as in production.
+// A Worker that receives its bindings with each request, as in production.
 
 interface Env {
   Bindings: { GATEWAY_URL: string; TOKEN: string; EFFECTS_URL: string };

@@ -16,7 +16,7 @@ describe("the middleware in workerd", () => {
   let one: RunningWorker;
   let two: RunningWorker;
   const asked: string[] = [];
-  /** Whether requests for an effect get a response. Otherwise they hang. */
+  /** When false, requests to the side effect server hang. */
   let answering = true;
   const hanging: (() => void)[] = [];
 

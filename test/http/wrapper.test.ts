@@ -9,7 +9,7 @@ import { disconnect, onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { gate } from "../support/order.ts";
 import { byAnn, told } from "./app.ts";
 
-// What only the wrapper around a fetch handler does. forms/ has the cases that all forms share.
+// Tests behavior specific to the fetch handler wrapper. See forms/ for cases common to all wrappers.
 
 const PATIENCE = { timeout: 15_000, interval: 100 };
 
@@ -19,7 +19,7 @@ function requests(init: RequestInit = {}): (changes?: RequestInit) => Request {
     new Request("http://app/orders", { method: "POST", headers, body: "{}", ...init, ...changes });
 }
 
-/** As SvelteKit's `error()` and `redirect()` throw them. */
+/** Mimics what SvelteKit's `error()` and `redirect()` throw. */
 class HttpError {
   status: number;
   body = { message: "no" };
@@ -143,7 +143,7 @@ onEveryEngine("idempotent", (fixture) => {
     const request = requests();
     const first = await handle(request());
     expect(await told(await handle(request()))).toMatch(/^409 in-progress/);
-    // The caller leaves.
+    // The client disconnects.
     void first.body?.cancel();
     await writer.write("paid");
     await writer.close();

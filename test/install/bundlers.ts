@@ -1,9 +1,9 @@
 import type { Project } from "./projects.ts";
 
-/** The tools that bundle what people write, in the versions that this repository tests. */
+/** Bundlers and frameworks, at the versions we test. */
 export const BUNDLERS = ["esbuild@0.28.2", "next@16.4.6", "react@19", "react-dom@19", "vite@8.3.8"];
 
-/** Every entry that runs in a page, and one use of each, so that a bundler keeps it. */
+/** Imports every browser entry point, and uses each so the bundler keeps it. */
 const PAGE = `
 import { createLocks, HoldfastError, restStore } from "holdfast";
 import { createClient } from "holdfast/client";
@@ -21,7 +21,7 @@ export const GET = () =>
 `;
 
 export const BUNDLED_FILES: Readonly<Record<string, string | object>> = {
-  // Without a type: Next with webpack cannot load its own files for edge routes in an ES module package.
+  // No `type` field, because Next with webpack can't load its own edge route files in an ESM package.
   "package.json": { private: true },
   "page.js": PAGE,
   "index.html": '<script type="module" src="./page.js"></script>',
@@ -44,7 +44,7 @@ export default function Page() {
   "app/node/route.js": `export const dynamic = "force-dynamic";\n${LOCK}`,
 };
 
-/** With this Node, since npm's may be older than the bundlers allow. */
+/** Runs a program with the current Node, because npm's may be too old for the bundlers. */
 const withNode =
   (program: string, ...args: string[]) =>
   (project: Project) =>
@@ -55,13 +55,13 @@ const esbuild = (platform: string) => (project: Project) => {
   return quietly(project, "node_modules/.bin/esbuild", "page.js", "--bundle", ...output);
 };
 
-/** A warning is a failure, since readers would see it at every build. */
+/** Treats warnings as failures, because users would see them on every build. */
 async function quietly(project: Project, ...command: [string, ...string[]]): Promise<void> {
   const output = await project.run(...command);
   if (/\bwarn(ing)?\b/i.test(output)) throw new Error(`${command.join(" ")} warned:\n${output}`);
 }
 
-/** Each bundles the same files. */
+/** Each case bundles the same files. */
 export const bundlerCases: Readonly<Record<string, (project: Project) => Promise<void>>> = {
   "esbuild for browsers": esbuild("browser"),
   "esbuild for any platform": esbuild("neutral"),

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { DENO_FOLDER, filesOf, startServer, unpack } from "./platform-pages.ts";
 import { usePackage } from "./projects.ts";
 
-// The pages for Deno, as printed, in a project without npm.
+// Runs the Deno docs' examples verbatim in a project without npm.
 
 const { file, newProject } = usePackage();
 const DENO = join(DENO_FOLDER, "deno");

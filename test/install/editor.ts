@@ -5,7 +5,7 @@ import { join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { createMessageConnection } from "vscode-jsonrpc/node";
 
-/** Starts the language server of a project's TypeScript, as an editor does. */
+/** Starts the project's TypeScript language server, as an editor would. */
 export async function startEditor(project: string) {
   const root = realpathSync(project);
   const server = spawn("node_modules/.bin/tsc", ["--lsp", "--stdio"], {
@@ -14,7 +14,7 @@ export async function startEditor(project: string) {
   });
   const ended = once(server, "close");
   const connection = createMessageConnection(server.stdout, server.stdin);
-  // It asks for settings, and waits for the answer.
+  // The server requests settings and waits for a response.
   connection.onRequest(() => null);
   connection.listen();
   await connection.sendRequest("initialize", {
@@ -24,7 +24,7 @@ export async function startEditor(project: string) {
   });
   await connection.sendNotification("initialized", {});
   return {
-    /** The file in which "go to definition" ends, from the first place where a file has this code. */
+    /** Returns the file that "go to definition" opens for the first occurrence of `code` in `file`. */
     async definitionOf(code: string, file: string): Promise<string> {
       const text = readFileSync(join(root, file), "utf8");
       const textDocument = {

@@ -12,7 +12,7 @@ beforeAll(async () => {
   await shelf().run("git", "-C", "repository", "checkout", "--quiet", "-B", "main");
 });
 
-/** The first command of the README, for a clone in another folder. */
+/** The README's install command, pointed at the test's clone. */
 const asInReadme = () =>
   (/^npm install .*$/m.exec(readFileSync("README.md", "utf8"))?.[0] ?? "false").replace(
     "../holdfast",

@@ -4,7 +4,8 @@ import { installedPath } from "../support/installed.ts";
 import { DENO_FOLDER, filesOf, startBackend, startServer, together } from "./platform-pages.ts";
 import { compilerOptions, type Project, usePackage } from "./projects.ts";
 
-// The page for Netlify, as printed, in the servers behind `netlify dev`. They take 150 MB, so only this test installs them.
+// Runs the Netlify page's examples verbatim on the servers that `netlify dev` uses. They take 150 MB, so only this test
+// installs them.
 
 const TOOLS = [
   "@netlify/dev-utils@6.0.5",
@@ -14,7 +15,7 @@ const TOOLS = [
   "@netlify/functions-dev@2.0.17",
   "@netlify/zip-it-and-ship-it@16.6.0",
   "@types/node@24.19.2",
-  // The server for edge functions passes a flag that the Deno of this workspace no longer has.
+  // The edge function server passes a flag that the workspace's Deno no longer supports.
   "deno@2.5.6",
 ];
 
@@ -33,7 +34,7 @@ import { handle } from "../your-code.js";
 export const handler: Handler = ({ body }) => answerOnce(body ?? undefined, () => handle(body ?? ""));
 `;
 
-/** On Lambda, Holdfast refuses this option unless it has a waitUntil. */
+/** On Lambda, Holdfast rejects `release: "background"` without a `waitUntil`. */
 const RELEASES_LATER = `
 import { createLocks } from "holdfast";
 
@@ -41,7 +42,7 @@ process.env.AWS_LAMBDA_FUNCTION_NAME = "later";
 export default () => createLocks().request("later", { release: "background" }, () => new Response("granted"));
 `;
 
-/** Bundles the functions into a folder outside of the project, where they find only what the bundler has given them. */
+/** Bundles the functions into a folder outside the project, so they can only load what was bundled. */
 const SERVER = `
 import { createServer } from "node:http";
 import { resolve } from "node:path";
@@ -77,7 +78,7 @@ const functions = await listFunctions("netlify/functions", { parseISC: true });
 console.log(JSON.stringify(Object.fromEntries(functions.map(({ name, schedule }) => [name, schedule]))));
 `;
 
-/** The step of a deployment that bundles npm packages for edge functions. The other steps need Netlify's servers. */
+/** Runs the deployment step that bundles npm packages for edge functions. The other steps need Netlify's servers. */
 const VENDOR = `
 import { writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -100,7 +101,7 @@ let url: string;
 
 beforeAll(async () => {
   backend = stack.use(await startBackend());
-  // With Deno on the PATH, Netlify's tools download none.
+  // With Deno on the PATH, Netlify's tools don't download it.
   const PATH = ["node_modules/.bin", process.env.PATH].join(delimiter);
   project = stack.use(await newProject({ PATH, DENO_NO_UPDATE_CHECK: "1", BACKEND_URL: backend.url }));
   await project.write({

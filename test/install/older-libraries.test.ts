@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
 import { lockProgram, type Project, usePackage } from "./projects.ts";
 
-// The package in a project that has other versions of the libraries which some of its entries use.
+// Tests the package in a project with older versions of the libraries that some entry points use.
 
 const { file, newProject } = usePackage();
 
@@ -14,7 +14,7 @@ const read = (project: Project, name: string) => readFileSync(join(project.folde
 
 describe("with npm", () => {
   let project: Project;
-  /** The installed packages, and whether an install for production leaves each out. */
+  /** Lists the installed packages, marking those that a production install omits. */
   const installed = () =>
     Object.entries<{ version: string; dev?: true }>(JSON.parse(read(project, "package-lock.json")).packages)
       .filter(([path]) => path !== "")

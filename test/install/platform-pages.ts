@@ -10,27 +10,27 @@ import { installedPath } from "../support/installed.ts";
 import { serve } from "../support/serve.ts";
 import type { Project } from "./projects.ts";
 
-// What the tests of the pages for Deno, Supabase and Netlify share.
+// Helpers shared by the Deno, Supabase, and Netlify docs tests.
 
-/** The folder with the program `deno`. */
+/** The folder containing the `deno` executable. */
 export const DENO_FOLDER = await installedPath("deno");
 
-/** The files that a platform's page shows, by the path in their comment. */
+/** Returns the files shown on a platform's docs page, keyed by the path in each one's comment. */
 export function filesOf(platform: string): Record<string, string> {
   const page = `docs/start/platforms/${platform}.md`;
   const blocks = blocksOf("app", page, readFileSync(page, "utf8"));
   return Object.fromEntries(blocks.map(({ note, code }) => [note, code]));
 }
 
-/** Puts the packed package into a project, and runs a page's commands for it. */
+/** Copies the tarball into a project and runs the page's setup commands. */
 export async function unpack(project: Project, file: string, commands = ""): Promise<void> {
   await copyFile(file, join(project.folder, basename(file)));
   await project.run("sh", "-ec", commands);
 }
 
-/** Starts a program that prints the address at which it listens. */
+/** Starts a server that prints its URL. */
 export async function startServer(project: Project, command: string, ...args: string[]) {
-  // A group of its own, since it may start Deno.
+  // Use a separate process group, because the server may spawn Deno.
   const child = spawn(command, args, { cwd: project.folder, env: project.env, detached: true });
   const ended = once(child, "exit");
   let output = "";
@@ -48,14 +48,14 @@ export async function startServer(project: Project, command: string, ...args: st
   };
 }
 
-/** The service to which the readers' own code writes. */
+/** Starts a mock service for the examples' application code to write to. */
 export async function startBackend() {
   const state = {
-    /** The bodies of the requests that it has accepted. */
+    /** The bodies of accepted requests. */
     written: [] as string[],
-    /** How many of the next requests fail. */
+    /** The number of upcoming requests to fail. */
     failures: 0,
-    /** It accepts a request when the promise of this function has resolved. */
+    /** Awaited before each request is accepted. */
     beforeAnswer: async () => {},
   };
   const server = await serve(async (request, response) => {
@@ -72,7 +72,7 @@ export async function startBackend() {
   return Object.assign(state, server, { reset });
 }
 
-/** The statuses of four requests that are sent together. */
+/** Sends four concurrent requests and returns their statuses. */
 export function together(send: () => Promise<Response>): Promise<number[]> {
   return Promise.all([1, 2, 3, 4].map(async () => (await send()).status));
 }

@@ -17,11 +17,11 @@ import {
   usePackage,
 } from "./projects.ts";
 
-// The package in typical projects.
+// Tests the package in typical projects.
 
 const { shelf, file, newProject } = usePackage();
 
-/** A compiler that finds no types for one of these fails. */
+/** Compilation fails if any entry point's types can't be resolved. */
 const everyEntry = Object.keys(ENTRIES)
   .filter((subpath) => !ESM_ONLY.has(subpath))
   .map((subpath, i) => `import type * as entry${i} from "${join("holdfast", subpath)}";\n`)

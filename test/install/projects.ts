@@ -8,11 +8,11 @@ import manifest from "../../package.json" with { type: "json" };
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
 import { userEnvironment } from "../support/installed.ts";
 
-/** Programs as users write them, with their compiler options. */
+/** Typical user programs and their compiler options. */
 
 /**
- * Uses each entry whose types depend on a library. `name` returns an entry's name in the single package or in the
- * scoped ones.
+ * Uses every entry point whose types depend on a library. `name` maps an entry point to its import path in the single
+ * package or the scoped packages.
  */
 export const typedProgram = (name: (entry: string) => string): string => `
 import { createLocks, HoldfastError, type Lease, restStore } from "${name("core")}";
@@ -72,7 +72,7 @@ const locks = createLocks({ store: restStore({ url, token }) });
 locks.request("a", (lease) => console.log("fence", lease.fence));
 `;
 
-/** Uses both middlewares, which depend on Hono's internals. Prints the statuses, and how often the handlers ran. */
+/** Uses both middlewares, which depend on Hono's internals. Prints the statuses and handler run count. */
 export const middlewareProgram = `
 import { idempotency, lockRoute } from "holdfast/hono/middleware";
 import { Hono } from "hono";
@@ -106,7 +106,7 @@ statuses.push(await send("/slow"));
 console.log(statuses.join(" ") + ", runs: " + runs);
 `;
 
-/** Starts the service, requests its health and pages, and stops it. */
+/** Starts the service, requests its health check and pages, and stops it. */
 export const serveProgram = `
 const { spawn } = require("node:child_process");
 const service = spawn("node_modules/.bin/holdfast", ["serve", "--port", "0"], {
@@ -173,7 +173,7 @@ export class Project implements AsyncDisposable {
   }
 
   static async create(env: Readonly<Record<string, string>>): Promise<Project> {
-    // Without the Node of this workspace.
+    // Exclude the workspace's Node.
     const path = (process.env.PATH ?? "")
       .split(":")
       .filter((folder) => !folder.includes("node_modules/.bin"));
@@ -214,9 +214,9 @@ export class Project implements AsyncDisposable {
   }
 }
 
-/** Packs the package for the tests of a file, and starts a database for their projects. */
+/** Packs the package for one test file and starts a database for its projects. */
 export function usePackage() {
-  // Installing takes minutes. Each command has its own limit.
+  // Installs take minutes. Each command has its own timeout.
   vi.setConfig({ testTimeout: 20 * 60_000, hookTimeout: 20 * 60_000 });
   const stack = new AsyncDisposableStack();
   let env: Readonly<Record<string, string>> = {};
@@ -227,15 +227,15 @@ export function usePackage() {
     stack.defer(() => gateway.close());
     env = { UPSTASH_REDIS_REST_URL: gateway.url, UPSTASH_REDIS_REST_TOKEN: "local-token" };
     shelf = stack.use(await Project.create(env));
-    // Built before the tests begin: each file packs it, and two builds at a time would disturb each other.
+    // The package is built in advance, because every test file packs it and concurrent builds would conflict.
     const pack = ["--silent", "--ignore-scripts", "--pack-destination", shelf.folder];
     await shelf.run("npm", "pack", ...pack, process.cwd());
   });
   afterAll(() => stack.disposeAsync());
   return {
-    /** A folder for what is installed. */
+    /** A folder for installation sources. */
     shelf: () => shelf,
-    /** The packed package. */
+    /** The tarball's path. */
     file: () => join(shelf.folder, `holdfast-${manifest.version}.tgz`),
     newProject: (settings: Readonly<Record<string, string>> = {}) => Project.create({ ...env, ...settings }),
     clearDatabase: () => gateway.command("FLUSHALL"),

@@ -15,14 +15,14 @@ packages:
 log: { type: stdout, level: error }
 `;
 
-/** A registry on this machine. It passes on requests for all packages but ours. */
+/** Starts a local registry that proxies requests for every package except ours. */
 export async function startRegistry() {
   const folder = await mkdtemp(join(tmpdir(), "holdfast-registry-"));
   const config = join(folder, "config.yaml");
   await writeFile(config, CONFIG(folder));
   const port = await freePort();
   const url = `http://127.0.0.1:${port}/`;
-  // A group of its own, since npx starts the registry as its child.
+  // Use a separate process group, because npx runs the registry as a child.
   const args = ["--yes", "verdaccio@6.10.4", "--config", config, "--listen", `127.0.0.1:${port}`];
   const child = spawn("npx", args, { stdio: ["ignore", "ignore", "inherit"], detached: true });
   const ended = once(child, "exit");
@@ -30,7 +30,7 @@ export async function startRegistry() {
   const { token } = (await answer.json()) as { token: string };
   return {
     url,
-    /** Settings for npm, with the right to publish. */
+    /** npm settings with publish permission. */
     npmrc: `registry=${url}\n//127.0.0.1:${port}/:_authToken=${token}\n`,
     async [Symbol.asyncDispose]() {
       if (child.pid) process.kill(-child.pid);
@@ -40,7 +40,7 @@ export async function startRegistry() {
   };
 }
 
-/** Creates a user, as soon as the registry answers. */
+/** Creates a user once the registry responds. */
 async function register(url: string, ended: Promise<unknown>): Promise<Response> {
   const user = { name: "publisher", password: "not-a-secret" };
   let hasEnded = false;

@@ -5,7 +5,7 @@ import manifest from "../../package.json" with { type: "json" };
 import { Project } from "./projects.ts";
 import { startRegistry } from "./registry.ts";
 
-// The steps of a release in RELEASING.md, against a registry on this machine. Only a workflow can sign the package.
+// Runs the steps in RELEASING.md against a local registry. Only a CI workflow can sign the package.
 
 vi.setConfig({ testTimeout: 20 * 60_000, hookTimeout: 20 * 60_000 });
 const REPOSITORY = "https://example.com/team/holdfast";

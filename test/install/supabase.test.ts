@@ -6,7 +6,7 @@ import { createCron } from "../../packages/sdk/cron/index.ts";
 import { DENO_FOLDER, filesOf, startBackend, startServer, together, unpack } from "./platform-pages.ts";
 import { type Project, usePackage } from "./projects.ts";
 
-// The page for Supabase, as printed, in Deno. Supabase's own runtime needs Docker.
+// Runs the Supabase page's examples verbatim in Deno, because Supabase's own runtime needs Docker.
 
 const YOUR_CODE = `
 import { createClient } from "npm:@supabase/supabase-js@2.119.2";
@@ -18,7 +18,7 @@ export const verifiedEvent = (request: Request): Promise<{ id: string } | null> 
 export const sendDigest = (_request: Request) => fetch(url, { method: "POST", body: "digest" });
 `;
 
-/** Serves a function on a free port. It has the waitUntil of Supabase, and prints how many promises that waits for. */
+/** Serves a function on a free port, emulating Supabase's `waitUntil` and printing its pending promise count. */
 const HOST = `
 let pending = 0;
 const count = (change) => console.log("pending", (pending += change));

@@ -11,7 +11,7 @@ import { withWorkerDev } from "../support/worker-dev.ts";
 import { startEditor } from "./editor.ts";
 import { Project } from "./projects.ts";
 
-// What somebody who knows pnpm does in a fresh clone of the current commit, without reading anything.
+// Runs the commands a pnpm user would try in a fresh clone of the current commit without reading the docs.
 
 vi.setConfig({ testTimeout: 10 * 60_000, hookTimeout: 10 * 60_000 });
 
@@ -28,14 +28,14 @@ beforeAll(async () => {
   return () => clone[Symbol.asyncDispose]();
 });
 
-/** Changes a file of the clone until the end of the block. */
+/** Edits a file in the clone, restoring it on dispose. */
 async function change(file: string, edit: (text: string) => string): Promise<AsyncDisposable> {
   const before = read(file);
   await clone.write({ [file]: edit(before) });
   return { [Symbol.asyncDispose]: () => clone.write({ [file]: before }) };
 }
 
-/** Removes a file of the clone until the end of the block. */
+/** Removes a file from the clone, restoring it on dispose. */
 async function remove(file: string): Promise<AsyncDisposable> {
   const before = read(file);
   await rm(join(clone.folder, file));
@@ -45,7 +45,7 @@ async function remove(file: string): Promise<AsyncDisposable> {
 const breakScript = (name: string, line = "error('broken')") =>
   change(`packages/sdk/core/lua/${name}.lua`, (lua) => lua.replace(/^local /m, `${line}\nlocal `));
 
-/** A line with which a script does not link. */
+/** A line that makes a script fail to link. */
 const TYPO = "error('broken'";
 
 it("an editor goes from a name to its source", async () => {
@@ -145,7 +145,7 @@ it("Vitest's --changed finds the tests of a changed script", async () => {
 it("pnpm test runs a file in each package that has tests", async () => {
   const tests = (await clone.run("git", "ls-files", "*.test.ts")).trim().split("\n");
   const folders = new Set(tests.map((file) => /^(?:packages\/)?[^/]+/.exec(file)?.[0]));
-  // Where the script is missing, `pnpm test` says nothing and succeeds.
+  // Without the script, `pnpm test` silently succeeds.
   for (const folder of folders) expect(read(`${folder}/package.json`), folder).toContain("scripts/test.mjs");
   expect(await pnpm("--dir=tools", "test", "load/options.test.ts")).toMatch(/Test Files +1 passed/);
 });
@@ -206,7 +206,7 @@ it("pnpm dev serves locks with a database of its own, and keeps them while the s
     }
     await soon(async () => expect((await inspect()).status).toBe(200));
     {
-      // Wrangler holds requests while it cannot build.
+      // Wrangler stalls requests while the build is broken.
       await using _ = await breakScript("inspect", TYPO);
       await soon(() => expect(inspect(AbortSignal.timeout(5000))).rejects.toThrow("timeout"));
     }

@@ -14,7 +14,7 @@ beforeAll(async () => {
   server = (await bootValkey(Date.now)).connect();
 });
 
-/** Builds a script. `module` takes the place of one that no other module requires. */
+/** Builds a script. `module` replaces a real module that no other module requires. */
 function build(script: string, module = "local Sample = {}\nreturn Sample"): string {
   const files = new Map([
     ["sample.lua", `local Sample = require('${MODULE}')\n${script}`],
@@ -92,7 +92,7 @@ describe("the build of a script", () => {
     expect(() => build(script, module)).toThrow(message);
   });
 
-  // Valkey does not know Upstash's flag, but counts the line that carries it in the same way.
+  // Valkey doesn't recognize Upstash's flag, but counts the flag's line the same way.
   it.each([
     ["without key locking", ""],
     ["with key locking", KEY_LOCKING.replace(/ flags=.*/, "")],
@@ -109,7 +109,7 @@ describe("the build of a script", () => {
 });
 
 describe("the build of a form", () => {
-  // `unnamed` hides the form from the build, so that the loops of form.lua run.
+  // `unnamed` hides the form from the build, so the loops in form.lua run.
   const formModule = (separator: string) => `local Form = require('locks.form')
     local Sample = {}
     local NAMED = { separator = '${separator}', fields = { { 'a', tostring }, { 'n', tonumber }, { 'z', tostring } } }

@@ -192,7 +192,7 @@ describe("replies that replicas must acknowledge", () => {
     const required = (reply: Reply) => named.get(name)?.acknowledged?.(reply, args.split(" "));
     for (const reply of last) expect(required(reply), JSON.stringify(reply)).toBe(true);
     for (const reply of not) expect(required(reply), JSON.stringify(reply)).toBe(false);
-    // What no script returns.
+    // Replies that no script returns.
     const others: Reply[] = [null, "granted", "OK", -1, [[]], [null]];
     for (const reply of name === "latch" ? [] : others)
       expect(required(reply), JSON.stringify(reply)).toBe(false);

@@ -22,7 +22,7 @@ onEveryEngine("once, if the call that runs is cancelled", (f) => {
 
     const { once, network } = cronClient(f, optionsOf());
     const waiting = once(key, () => "own result", { shareFailure: true }).catch(String);
-    // It subscribes when it has found the other call running.
+    // The call subscribes once it finds the other call running.
     const isListening = () => network.requests.some(({ url }) => url.includes("/subscribe/"));
     await vi.waitFor(() => expect(isListening()).toBe(true), 10_000);
     controller.abort("the visitor has left");

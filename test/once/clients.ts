@@ -4,8 +4,8 @@ import { createOnce, type Once } from "../../packages/sdk/once/index.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "../support/fixture.ts";
 
 /**
- * Declares tests for both ways in which `once` reaches its records: with the requests of its lock, and with requests of
- * their own, as over the lock service. `connect` creates a client like a separate process.
+ * Runs the tests for both ways `once` accesses its records: piggybacked on lock requests, and in separate requests, as
+ * with the lock service. `connect` creates a client that simulates a separate process.
  */
 export function inBothWays(title: string, tests: (connect: () => Once, f: Fixture) => void): void {
   onEveryEngine(title, (f) => {

@@ -17,7 +17,7 @@ import { gate } from "../support/order.ts";
 type Options = Parameters<typeof createOnce>[0];
 type Work = (run: Attempt) => unknown;
 
-/** A client of either kind. Its calls wait for a run of the same task. */
+/** A `once` or cron client. Calls wait if the same task is already running. */
 interface Client {
   run(task: string, work: Work): Promise<unknown>;
   readonly close: Closable["close"];
@@ -38,14 +38,14 @@ const CLOSED = { code: "invalid-argument", message: expect.stringMatching(/is cl
 
 const aborted = (signal: AbortSignal) => new Promise((resolve) => signal.addEventListener("abort", resolve));
 
-/** `AbortSignal.timeout`, on the time of the test. */
+/** Like `AbortSignal.timeout`, but uses the test's clock. */
 function after(ms: number): AbortSignal {
   const controller = new AbortController();
   setTimeout(() => controller.abort(), ms);
   return controller.signal;
 }
 
-/** Resolves when the function has begun. `ended` is the outcome of the call, or its error. */
+/** Resolves once the function starts. `ended` is the call's outcome or error. */
 async function start(client: Client, task: string, work: Work) {
   const begun = Promise.withResolvers<Attempt>();
   const calling = client.run(task, (run) => {
@@ -306,7 +306,7 @@ onEveryEngine("close()", (f) => {
     });
 
     it("takes back a start whose function has not begun, before it resolves", async () => {
-      // The reply to each request in turn is the one that is on its way.
+      // Close the client while the reply to each request in turn is in flight.
       for (let last = 1, hasRun = false; !hasRun; last++) {
         const [task, reached] = [f.name(), gate()];
         let requests = 0;
@@ -320,7 +320,7 @@ onEveryEngine("close()", (f) => {
           return sleep(50, reply);
         });
         const ended = client.run(task, () => (hasRun = true)).catch((error: unknown) => error);
-        // The first run of a job also reads some other jobs, so its requests vary in number.
+        // A job's first run also reads some other jobs, so the request count varies.
         await Promise.race([reached.opened, ended]);
         await client.close();
         isGone = true;

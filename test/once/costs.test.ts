@@ -16,7 +16,7 @@ async function warmClient(f: Fixture) {
 }
 
 onRealEngine("what once costs", (f) => {
-  /** Includes what the call sends in the background. */
+  /** Includes the call's background requests. */
   async function costOf(call: () => Promise<unknown>) {
     await f.gateway.meter.reset();
     await call();
@@ -58,7 +58,7 @@ onEveryEngine("callers that wait for once", (f) => {
     });
     await began.opened;
     const waits = waiters.map(({ once }) => once(key, () => "again", { waitMs: 60_000 }));
-    // Each has asked, subscribed, and asked again.
+    // Each waiter has polled, subscribed, and polled again.
     await vi.waitFor(
       () => expect(waiters.every(({ network }) => network.requests.length >= 3)).toBe(true),
       10_000,
@@ -74,7 +74,8 @@ onEveryEngine("callers that wait for once", (f) => {
     const outcomes = await Promise.all(waits);
     expect(outcomes).toEqual(Array(30).fill({ outcome: "remembered", result: "ranking" }));
     expect(waiters.map(({ network }) => network.requests.length)).toEqual(Array(30).fill(1));
-    // Without a notification, the next poll would come after 750 ms or more. One after the other, they would take 3 s.
+    // Without a notification, the next poll would be at least 750 ms away. Served sequentially, the waiters would take
+    // 3 s.
     if (inject("time") === "virtual") expect(performance.now() - endedAt).toBeLessThan(2 * ROUND_TRIP_MS);
     await first;
   });
@@ -93,7 +94,7 @@ onEveryEngine("callers that wait for once", (f) => {
     const calls = clients.flatMap(({ once }) => Array.from({ length: 10 }, () => once(key, compute)));
     await Promise.all(calls);
     expect(compute).toHaveBeenCalledOnce();
-    // One more than otherwise, to load the script that finishes.
+    // Loading the script that finishes the run takes one extra round trip.
     if (inject("time") === "virtual")
       expect(performance.now() - readyAt).toBeLessThanOrEqual(4 * ROUND_TRIP_MS);
   });

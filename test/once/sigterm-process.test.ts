@@ -10,7 +10,7 @@ import { ENTRIES } from "../../scripts/package/entries.ts";
 import { modulesOf } from "../docs/page-modules.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
 
-// The server that the guide shows, in processes that get a real SIGTERM. Each one is the successor of the one before.
+// Runs the guide's server in a series of processes, stopping each with a real SIGTERM.
 
 const ROUNDS = 5;
 const ORDERS = 12;
@@ -22,7 +22,7 @@ const toSource = (_: string, subpath: string) =>
   JSON.stringify(new URL(`../../packages/${ENTRIES[`.${subpath}`]}`, import.meta.url).href);
 write("server.ts", readFileSync(path("stopping-server.ts"), "utf8").replace(/"holdfast([\w/]*)"/g, toSource));
 
-/** Booking takes a lock, ignores its signal, and rotates a refresh token first. The loop over the cart obeys its signal. */
+/** Booking acquires a lock, ignores its signal, and first rotates a refresh token. The cart loop honors its signal. */
 const PROGRAM = write(
   "main.ts",
   `import { setTimeout as sleep } from "node:timers/promises";
@@ -141,7 +141,7 @@ onRealEngine("the guide's server, with SIGTERM at drawn moments", (f) => {
     const provider = await startProvider();
     const [tokenKey, cartKey] = [f.name(), f.name()];
     await f.gateway.command("MSET", tokenKey, "0", cartKey, CART);
-    // Without time to drain, the clients are closed while handlers run.
+    // With no drain time, the clients close while handlers are running.
     const start = () => startServer(provider.url, tokenKey, cartKey, "0");
     const moments = fc.sample(fc.noBias(fc.nat(ORDERS * ORDER_EVERY_MS)), ROUNDS);
 

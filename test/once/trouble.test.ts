@@ -21,7 +21,7 @@ onEveryEngine("once in trouble", (f) => {
     return { outcome, end: ended.open };
   }
 
-  /** A client whose commands get the error that `refusal` returns. */
+  /** Creates a client whose commands fail with the error that `refusal` returns. */
   function refusedClient(refusal: () => string | undefined) {
     const refusing: typeof fetch = async (url, init) => {
       const error = String(url).includes("subscribe") ? undefined : refusal();
@@ -67,7 +67,7 @@ onEveryEngine("once in trouble", (f) => {
     const key = f.name();
     const { end } = await startCall(key);
     let requests = 0;
-    // More than the store repeats by itself.
+    // Fail more requests than the store retries automatically.
     const isReadOnly = () => ++requests > 1 && requests < 8;
     const once = refusedClient(() => (isReadOnly() ? "READONLY this is a replica" : undefined));
     const waiting = once(key, () => "again").catch(String);
@@ -88,7 +88,7 @@ onEveryEngine("once in trouble", (f) => {
     const key = f.name();
     const { end, outcome } = await startCall(key);
     let requests = 0;
-    // The first request finds the key busy, and the second is refused.
+    // The first request finds the key busy, and the second is rejected.
     const refusing: typeof fetch = async (url, init) =>
       !String(url).includes("subscribe") && ++requests === 2
         ? Response.json({ error }, { status: 400 })
@@ -106,7 +106,7 @@ onEveryEngine("once in trouble", (f) => {
     const { end } = await startCall(key, 1000);
     const { once, network } = cronClient(f);
     const waiting = once(key, () => "again");
-    // It has asked, subscribed, and asked again.
+    // The waiter has polled, subscribed, and polled again.
     await vi.waitFor(() => expect(network.requests).toHaveLength(3), 10_000);
     network.fail({ action: "status", times: 4 });
     end();
@@ -119,7 +119,7 @@ onEveryEngine("once in trouble", (f) => {
     const { once, network } = cronClient(f);
     const waiting = once(key, () => "again");
     await vi.waitFor(() => expect(network.requests).toHaveLength(3), 10_000);
-    // What it sees while 60 others fail in turn: a notification, and then the lock is busy again.
+    // Simulate 60 other callers failing in turn. The waiter is notified each time, but finds the lock held again.
     for (let failures = 0; failures < 60; failures++) {
       await f.gateway.command("PUBLISH", `holdfast:latch:once_003a${key}`, "ask");
       await sleep(50);

@@ -3,9 +3,9 @@ import { BackgroundReleases } from "../../packages/sdk/core/calls/background-rel
 import { systemClock } from "../../packages/sdk/core/clock.ts";
 import type { Lease } from "../../packages/sdk/core/index.ts";
 
-// A Worker whose requests share the background releases of one client. Each release lasts until it is told to end.
+// A Worker whose requests share one client's background releases. Each release blocks until told to finish.
 
-/** With a clock that stands still, a call waits for as long as a release counts as open. */
+/** With a frozen clock, a call waits as long as a release is considered pending. */
 const releases = new BackgroundReleases({ ...systemClock, now: () => 0 });
 const mayEnd = new Set<string>();
 const ended = new Set<string>();

@@ -8,7 +8,7 @@ import type { Serving } from "../support/serve.ts";
 import { startWorker } from "../support/worker.ts";
 import { example, ISSUER, startSite } from "./site.ts";
 
-// The built examples/browser-tab in Chromium, with the lock service in workerd.
+// Runs the built examples/browser-tab in Chromium, with the lock service in workerd.
 
 const TOKEN = "test-token";
 const SECRET = "what-the-site-signs-its-tokens-with";
@@ -108,12 +108,12 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("a browser tab", { t
     await edit(page);
     await shows(page, "yours");
     const untilMs = async () => (await locks.inspect(name)).holders[0]?.expiresAt ?? 0;
-    // While the page is visible, a lease lasts 15 s and is renewed after a third of that.
+    // While the page is visible, the lease lasts 15 s and renews every 5 s.
     for (let passedMs = 0; passedMs < 24_000; passedMs += 6000) {
       const before = await untilMs();
       const answered = page.waitForResponse((response) => response.url().endsWith("/v1/leases/extend"));
       await page.clock.fastForward(6000);
-      // The page must have read the answer before its clock is moved again.
+      // Let the page read the response before advancing its clock again.
       await (await answered).finished();
       await page.evaluate(() => Promise.resolve());
       await vi.waitFor(async () => expect(await untilMs()).toBeGreaterThan(before), PATIENCE);

@@ -10,13 +10,13 @@ import { deployedCompatibility } from "../support/worker.ts";
 import { startWorkerd } from "../support/workerd.ts";
 import { example } from "./site.ts";
 
-// The examples at the top of the pages for Bun and Workers, in their runtimes. test/docs/bad-day runs those for Node.
+// Runs the opening examples from the Bun and Workers pages in their runtimes. test/docs/bad-day covers Node.
 
 const TOKEN = "test-token";
 const { path, write } = modulesOf(
   ["bun-server", "cloudflare-worker"].map((page) => `docs/start/platforms/${page}.md`),
 );
-// The built package.
+// Use the built package.
 symlinkSync(join(example("node-servers"), "node_modules"), path("node_modules"));
 
 let gateway: Gateway;

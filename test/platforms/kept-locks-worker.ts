@@ -26,7 +26,7 @@ const locks = createLocks({ store, waitUntil });
 const pool = locks.semaphore("pool", { permits: 2 });
 const latch = locks.latch("latch", { count: 1 });
 const election = locks.election("leader");
-/** Other objects that modules create at the top level. */
+/** Other objects that apps create at module level. */
 export const others = () => [guard, mutexes];
 const quorum = createLocks({
   store: quorumStore(nodeUrls.split(" ").map((url) => restStore({ url, token }))),
@@ -38,7 +38,7 @@ const cron = createCron({ store });
 const once = createOnce({ store });
 const client = createClient({ url: serviceUrl, token: key });
 const manager = createLockManager(locks);
-/** Workers allow no requests at module level. */
+/** Workers don't allow requests at module level. */
 const early = locks.tryAcquire("early").catch(String);
 
 let kept: Lease | undefined;
@@ -90,7 +90,7 @@ const paths: Record<string, (url: URL) => Promise<unknown>> = {
     void locks.request("hurried", () => pause(300));
     return "done";
   },
-  /** A request that ends before its call is answered. */
+  /** A request that ends before its lock call gets a response. */
   async forget() {
     void manager.request("forgotten", () => pause(50));
     return "forgotten";

@@ -10,7 +10,7 @@ import { clearBeforeSecondTry } from "../support/second-try.ts";
 import { deployedCompatibility } from "../support/worker.ts";
 import { type RunningWorker, startWorkerd } from "../support/workerd.ts";
 
-/** Half the time after which a waiter without notifications polls. */
+/** Half the poll interval of a waiter that gets no notifications. */
 const AT_ONCE_MS = 2500;
 
 describe("a Worker that keeps its locks between requests", () => {

@@ -1,4 +1,4 @@
-// An execution environment of a Lambda function. It handles one event at a time and is frozen in between.
+// Emulates a Lambda execution environment, which handles one event at a time and is frozen between events.
 
 interface Invocation {
   readonly event: unknown;

@@ -4,7 +4,7 @@ import { startGateway } from "../../packages/dev/gateway/index.ts";
 import { gate } from "../support/order.ts";
 import { example } from "./site.ts";
 
-// The recipe of the page for NestJS, in a real Nest app.
+// Runs the NestJS page's recipe in a real Nest app.
 
 const TOKEN = "test-token";
 const load = (path: string) => import(join(example("node-servers"), path));
@@ -28,7 +28,7 @@ beforeAll(async () => {
 afterAll(() => stack.disposeAsync());
 afterEach(() => void vi.restoreAllMocks());
 
-/** One thing that a customer wants done, and the service that does it. */
+/** Sets up one customer order and the service that fulfills it. */
 function newOrder() {
   const key = crypto.randomUUID();
   async function send({ user = "ann", item = "book" as unknown } = {}) {

@@ -6,7 +6,7 @@ import { serve } from "../support/serve.ts";
 import { startWorker } from "../support/worker.ts";
 import { type App, example, lambdaFunction, type Payments, startApp, startPayments } from "./site.ts";
 
-// The built apps of examples/, each on its platform, as docs/start/platforms/ shows them.
+// Runs each built app in examples/ on its platform, as shown in docs/start/platforms/.
 
 const TOKEN = "test-token";
 
@@ -79,7 +79,7 @@ function platforms(title: string, starts: Record<string, Start>): void {
       await using _mine = await locks.acquire(`invoice:${invoice}`);
       const answer = await post(invoice);
       expect([answer.status, answer.headers.get("retry-after")]).toEqual([409, "2"]);
-      // The request may leave the queue after its answer.
+      // The request may leave the queue after the response is sent.
       await vi.waitFor(async () =>
         expect(await locks.inspect(`invoice:${invoice}`)).toMatchObject({ held: true, waiting: 0 }),
       );
@@ -99,7 +99,7 @@ function platforms(title: string, starts: Record<string, Start>): void {
   });
 }
 
-/** An HTTP API in front of a Lambda function: an error is a 500. */
+/** Puts an HTTP API in front of a Lambda function. Errors become 500s. */
 async function startLambda(file: string, env: Env): Promise<App> {
   const lambda = lambdaFunction(file, env);
   const { url, stop } = await serve(async (request, response) => {

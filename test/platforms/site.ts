@@ -10,13 +10,13 @@ import { type Serving, serve } from "../support/serve.ts";
 
 export interface SiteOptions {
   readonly folder: string;
-  /** The URL of the lock service for its pages. */
+  /** The lock service URL that the site's pages use. */
   readonly serviceUrl: () => string;
-  /** The secret that signs its users' tokens. The service has it too. */
+  /** The secret that signs user tokens, shared with the service. */
   readonly secret: string;
 }
 
-/** The service's settings for the site's tokens, as HOLDFAST_JWT. */
+/** The service's HOLDFAST_JWT settings for the site's tokens. */
 export const ISSUER = {
   issuer: "https://app.example",
   audience: "locks",
@@ -29,7 +29,7 @@ const FILES: Record<string, [file: string, type: string]> = {
   "/editor.js": ["editor.js", "text/javascript"],
 };
 
-/** The server of a page that uses locks. `docs/start/platforms/browser-tab.md` shows how it signs tokens. */
+/** Serves a page that uses locks. See `docs/start/platforms/browser-tab.md` for how it signs tokens. */
 export function startSite({ folder, serviceUrl, secret }: SiteOptions): Promise<Serving> {
   return serve(async (request, response) => {
     const { pathname } = new URL(request.url ?? "/", "http://site");
@@ -53,22 +53,22 @@ export function startSite({ folder, serviceUrl, secret }: SiteOptions): Promise<
 }
 
 /**
- * The payment service that the examples call under their lock: `GET /invoices/1` says whether it is paid, `POST` pays it
- * slowly. It records all charges.
+ * A mock payment service that the examples call while holding their lock. `GET /invoices/1` returns whether the invoice
+ * is paid, and `POST` pays it slowly. All charges are recorded.
  */
 export interface Payments extends Serving {
   /** How many times an invoice was charged. */
   charges(invoice: string): number;
   /**
-   * Resolves when a charge of the invoice begins. Call {@link Payments.stall} before, or the charge may already have
-   * ended.
+   * Resolves when a charge for the invoice starts. Call {@link Payments.stall} first, or the charge may have already
+   * finished.
    */
   begun(invoice: string): Promise<void>;
-  /** Resolves when the caller disconnects before its charge was answered. */
+  /** Resolves when the caller disconnects before its charge gets a response. */
   hungUp(invoice: string): Promise<void>;
-  /** Leaves all charges of this invoice unanswered. */
+  /** Makes all charges for this invoice hang. */
   stall(invoice: string): void;
-  /** The highest number of concurrent charges of one invoice. */
+  /** Peak concurrent charges for any one invoice. */
   readonly mostAtOnce: number;
 }
 
@@ -121,19 +121,18 @@ export interface App {
 }
 
 export interface AppProcess extends App {
-  /** Sends a signal, as a platform does before it ends the app five seconds later. Resolves when the app has ended. */
+  /** Sends a signal and kills the app five seconds later, as a platform would. Resolves when the app exits. */
   end(signal: NodeJS.Signals): Promise<void>;
 }
 
 const EXAMPLES = fileURLToPath(new URL("../../examples", import.meta.url));
 
-/** Returns the folder of an example. */
 export const example = (name: string): string => join(EXAMPLES, name);
 
 /**
- * Starts an example in its own process, with its port as `PORT`, and waits until it answers.
+ * Starts an example in its own process, passing the port as `PORT`, and waits until it responds.
  *
- * @param command - The program to start: one from the example's `node_modules/.bin`, or a path.
+ * @param command - A path, or a program in the example's `node_modules/.bin`.
  */
 export async function startApp(
   name: string,
@@ -148,13 +147,13 @@ export async function startApp(
     cwd,
     env: { ...process.env, ...env, PATH: path, PORT: String(port) },
     stdio: ["ignore", "pipe", "pipe"],
-    // A process group, since a program installed by npm may be a script that starts the real one.
+    // Use a process group, because an npm executable may be a wrapper script around the real one.
     detached: true,
   });
   const output: string[] = [];
   for (const stream of [child.stdout, child.stderr]) stream.on("data", (data) => output.push(String(data)));
   const gone = once(child, "exit");
-  // Such a script dies of a signal at once. The app has ended when nothing writes to its output any more.
+  // A signal kills a wrapper script immediately, so detect the app's exit by its output closing.
   const closed = once(child, "close");
 
   const url = `http://127.0.0.1:${port}`;
@@ -162,7 +161,7 @@ export async function startApp(
     try {
       if (child.pid !== undefined) process.kill(-child.pid, signal);
     } catch {
-      // The process group has ended.
+      // The process group already exited.
     }
   };
   const end = async (signal: NodeJS.Signals, until = closed) => {

@@ -7,7 +7,7 @@ import { serve } from "../support/serve.ts";
 import { deployedCompatibility } from "../support/worker.ts";
 import { startWorkerd } from "../support/workerd.ts";
 
-// The modules that the guides show for Workers, as printed, with workerd's own queues and Workflows.
+// Runs the guides' Worker modules verbatim, using workerd's own queues and Workflows.
 
 const { write } = modulesOf(["docs/guides/queue-consumer.md", "docs/guides/workflow-lock.md"]);
 const TOKEN = "test-token";
@@ -27,7 +27,7 @@ export default {
 };`;
 
 const stack = new AsyncDisposableStack();
-/** What the work sent to another service. */
+/** Requests that the recipes sent to another service. */
 const received: { path: string | undefined; fence: number; holders: number[] }[] = [];
 let locks: Locks;
 let target: string;

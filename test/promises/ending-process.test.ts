@@ -68,7 +68,7 @@ onRealEngine("P8 a process that uses locks", (f) => {
       `${silence} await locks.acquire("other", { waitMs: 300 }).catch(({ code }) => console.log(code));`,
     );
     expect(withoutAnswers.map(({ said }) => said)).toEqual([[], [], ["unavailable"]]);
-    // An open stream would keep it alive for 2 seconds. A busy machine needs some time, too.
+    // An open stream would keep the process alive for 2 seconds. The limit leaves slack for a busy machine.
     for (const { aliveMs } of [...played, ...withoutAnswers]) expect(aliveMs).toBeLessThan(1000);
   });
 });

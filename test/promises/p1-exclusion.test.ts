@@ -5,7 +5,7 @@ import { eventually, readState } from "../core/waiting/queue.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 
 const TTL_MS = 10_000;
-/** The allowance: 1 % of the TTL for clock rates, 2 ms for clocks that count whole milliseconds. */
+/** The TTL minus the drift allowance: 1% for clock rates and 2 ms for millisecond rounding. */
 const RELIABLE_MS = 9898;
 
 onEveryEngine("P1 exclusion", (fixture) => {
@@ -32,7 +32,7 @@ onEveryEngine("P1 exclusion", (fixture) => {
     const [{ since, expiresAt } = { since: 0, expiresAt: 0 }] = (await readState(fixture, lease.name))
       .holders;
     expect(remainingMs).toBeLessThanOrEqual(RELIABLE_MS);
-    // The pause before the retry is at least 25 ms, and the server counts whole milliseconds.
+    // The retry delay is at least 25 ms, and the server counts whole milliseconds.
     expect(expiresAt - since).toBeGreaterThanOrEqual(TTL_MS + 24);
   });
 

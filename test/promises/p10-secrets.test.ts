@@ -24,13 +24,13 @@ interface Scene {
   readonly locks: Locks;
   readonly name: string;
   readonly f: Fixture;
-  /** Creates a client with the options of `locks` whose requests go through `fetch`. */
+  /** Creates a client with the same options as `locks` but a custom `fetch`. */
   client(fetch: typeof globalThis.fetch, token?: string): Locks;
 }
 
 const held = { ttlMs: 2000, attemptId: ATTEMPT };
 
-// test/properties/answers.test.ts has servers that repeat what was sent.
+// See test/properties/answers.test.ts for servers that echo the request.
 const paths: Record<string, (scene: Scene) => Promise<unknown>> = {
   "acquire, extend, release": async ({ hear, locks, name }) => {
     const lease = await hear(locks.acquire(name, { ...held, renew: true, metadata: { job: 1 } }));
@@ -114,7 +114,7 @@ afterEach(() => {
   for (const spy of printed) spy.mockClear();
 });
 
-/** Everything that a log, a debugger or a template could show of a value, except the JSON of a lease. */
+/** Every way a log, debugger, or template could display a value, except a lease's JSON. */
 function everyText(thing: unknown): string[] {
   const shown = [inspect(thing, { depth: 10, showHidden: true }), String(thing)];
   if (!(thing instanceof Error)) return shown;
@@ -127,7 +127,7 @@ function around(secret: string, text: string): string[] {
   return at < 0 ? [] : [text.slice(Math.max(0, at - 80), at + 80)];
 }
 
-/** The secrets of this file, and every owner token that was sent. */
+/** This file's secrets, plus every owner token that was sent. */
 function secretsIn(words: readonly string[]): Set<string> {
   const owners = words.flatMap((word) => word.split(" ")).filter((part) => /^[\w-]{22}$/.test(part));
   return new Set([TOKEN, WRONG_TOKEN, ATTEMPT, ...owners]);
@@ -180,7 +180,7 @@ onEveryEngine("P10 secrets stay", (f) => {
     });
 
   it("owner tokens consist of at least 128 bits from crypto.getRandomValues", async () => {
-    // Bytes are drawn for several tokens at once. Use up those from before, and later those of the mock.
+    // Random bytes are buffered for multiple tokens, so drain the buffer before and after mocking.
     const drain = () => systemClock.randomBytes(1024);
     drain();
     const mathRandom = vi.spyOn(Math, "random");
@@ -192,7 +192,7 @@ onEveryEngine("P10 secrets stay", (f) => {
     try {
       const { locks } = f.client();
       const [one, two] = [await locks.acquire(f.name()), await locks.acquire(f.name())];
-      // Constant bytes produce a constant token, so it contains nothing else.
+      // Constant bytes produce a constant token, so the token has no other input.
       expect(one.owner).toBe(two.owner);
       expect(bytes / 2).toBeGreaterThanOrEqual(16);
       expect(mathRandom).not.toHaveBeenCalled();
@@ -202,7 +202,7 @@ onEveryEngine("P10 secrets stay", (f) => {
       drain();
     }
     const { locks } = f.client();
-    // The caller may choose the id of an attempt, but not its owner.
+    // The caller can choose the attempt ID, but not the owner token.
     const takes = [
       () => locks.acquire(f.name()),
       () => locks.acquire(f.name(), { attemptId: ATTEMPT }),
@@ -212,7 +212,7 @@ onEveryEngine("P10 secrets stay", (f) => {
       Array.from({ length: 100 }, async (_, i) => (await takes[i % 3]?.())?.owner),
     );
     expect(new Set(owners).size).toBe(100);
-    // 64 possible characters have 6 bits each.
+    // Each character has 64 possible values, or 6 bits.
     for (const owner of owners) expect(owner).toMatch(/^[\w-]{22,}$/);
   });
 });

@@ -21,7 +21,7 @@ const foreign: Record<string, (key: string) => string[]> = {
   "a stream": (key) => ["XADD", key, "1-1", "a", "b"],
 };
 
-/** The key that a free name leaves behind, which another application could also use. */
+/** Returns the key that a released lock leaves behind, which another application could also use. */
 async function keyOfFreeName(f: Fixture, name: string): Promise<string> {
   const { locks, network } = f.client();
   await (await locks.acquire(name)).release();

@@ -47,7 +47,7 @@ onEveryEngine("P12 leases", (f) => {
     expect(adopted.toJSON()).toMatchObject({ ...lease.toJSON(), expiresAt: expect.any(Number) });
     expect(await adopted.extend()).toBeGreaterThan(0);
     expect(await adopted.release()).toBe("released");
-    // No name is held any more.
+    // All the locks are free again.
     await locks.acquireAll(names, { waitMs: 0 });
   });
 });

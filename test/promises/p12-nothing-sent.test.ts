@@ -4,8 +4,7 @@ import { createGuard, createLocks, restStore } from "../../packages/sdk/core/ind
 import { leaseJson } from "../properties/calls.ts";
 import { expectMistake, expectThrownMistake, forbiddenFetch } from "../support/unsent.ts";
 
-// test/properties draws arguments for each method, and checks that exactly the invalid ones are refused. These are the
-// errors.
+// Checks validation errors. test/properties checks that each method rejects exactly the invalid arguments.
 
 const network = forbiddenFetch();
 const retry = { retries: 0 };

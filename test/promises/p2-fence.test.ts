@@ -17,7 +17,7 @@ function expectGrowth(fences: readonly number[]): void {
   expect(fences.every(Number.isSafeInteger)).toBe(true);
 }
 
-/** Sets the last fencing token of a name to the value it would have if the server's clock had been set back by `ms`. */
+/** Sets a lock's last fencing token as if the server's clock had been set back by `ms`. */
 async function putFenceAhead({ gateway }: Fixture, name: string, fence: number, ms: number): Promise<number> {
   const ahead = fence + ms * 1000;
   const record = String(await gateway.command("GET", recordKey(name)));

@@ -90,7 +90,7 @@ onEveryEngine("P3 repeated requests", (fixture) => {
       };
       network.fail({ action: "drop-reply" });
       expect(await lease.release()).toBe("released");
-      // The retry may overtake them.
+      // The retried release may finish before the other clients do.
       const fence = (await next)?.fence;
       expect(await readState(fixture, name)).toMatchObject({ held: true, lastFence: fence });
     },

@@ -7,7 +7,7 @@ const TTL_MS = 6000;
 
 type Call = () => Promise<unknown>;
 
-/** Each method, prepared before the network fails: the call and its expected result. */
+/** Sets up each method before the network fails, returning the call and its expected result. */
 const verbs: Record<string, (locks: Locks, name: string) => Promise<[call: Call, outcome: unknown]>> = {
   acquire: async (locks, name) => [async () => (await locks.acquire(name, { ttlMs: TTL_MS })).name, name],
   tryAcquire: async (locks, name) => [
@@ -50,7 +50,7 @@ onEveryEngine("P3 retries", (fixture) => {
   it.each(cases)("P3 $verb sends the same request again after $trouble", async ({ verb, trouble }) => {
     const name = fixture.name();
     const { reason, ...fault } = troubles[trouble] as FetchFault & { reason: string };
-    // On a busy machine, other answers may take longer.
+    // Only hangs get a short timeout, because responses can be slow on a busy machine.
     const timeoutMs = fault.action === "hang" ? 300 : 2000;
     const { locks, events, network } = await fixture.warmClient({ timeoutMs });
     const [call, outcome] = (await verbs[verb]?.(locks, name)) ?? [];

@@ -7,7 +7,7 @@ import { recordEndsAt } from "../support/server-view.ts";
 const FREE = { held: false };
 
 onEveryEngine("P3 cancelled attempts", (fixture) => {
-  /** Gives up an acquire while its request is under way. Returns that request and the one that cancels it. */
+  /** Aborts an acquire while its request is in flight. Returns that request and the cancel request. */
   async function abandoned(name: string, executed: boolean): Promise<[RecordedRequest, RecordedRequest]> {
     const background: Promise<unknown>[] = [];
     const { locks, network } = await fixture.warmClient({ waitUntil: (work) => background.push(work) });
@@ -61,7 +61,7 @@ onEveryEngine("P3 cancelled attempts", (fixture) => {
     for (const request of [takeBack, acquire, takeBack]) await fixture.deliver(request);
     expect(await readState(fixture, name)).toMatchObject({ held: true, lastFence: holder.fence });
     expect(await holder.release()).toBe("released");
-    // The cancelled attempt does not get the name either.
+    // The canceled attempt can't acquire the lock either.
     await fixture.deliver(acquire);
     expect(await readState(fixture, name)).toMatchObject(FREE);
   });

@@ -6,7 +6,7 @@ import { about } from "../support/keys.ts";
 import { Order } from "../support/order.ts";
 import { STALL_MS } from "../support/stalls.ts";
 
-/** Long, so that a name that is free within a test was released and did not expire. */
+/** Long enough that a lock can't expire during a test, so a free lock was released. */
 const TTL_MS = 60_000;
 const ALWAYS = Number.POSITIVE_INFINITY;
 

@@ -7,7 +7,7 @@ import { recordKey } from "../support/server-view.ts";
 
 const ALWAYS = Number.POSITIVE_INFINITY;
 
-/** Resolves with the reason of the signal when it aborts. */
+/** Resolves with the abort reason of the lease's signal. */
 function loss(lease: Lease): Promise<LockLostError> {
   return new Promise((resolve) => {
     lease.signal.addEventListener("abort", () => resolve(lease.signal.reason), { once: true });
@@ -34,7 +34,7 @@ onEveryEngine("P5 a loss is reported in time", (fixture) => {
     const lease = await locks.acquire(name, { ttlMs: 1000, renew });
     network.fail({ action: "hang", times: ALWAYS });
     const order = new Order();
-    // The fencing token is the server's time of the grant, and server and test use the same clock.
+    // The fencing token is the server's acquisition time, and the server shares the test's clock.
     const expiry = order.after(lease.fence / 1000 + 1000 - Date.now(), "true expiry");
     const lost = loss(lease).then((reason) => {
       order.note("told");
@@ -54,7 +54,7 @@ onEveryEngine("P5 a loss is reported in time", (fixture) => {
       const { locks, network } = await fixture.warmClient({ clock });
       const lease = await locks.acquire(fixture.name(), { ttlMs: 60_000, renew: true });
       const told = loss(lease);
-      // During the suspension of a machine, only its wall clock advances.
+      // While a machine is suspended, only its wall clock advances.
       clock[suspend](3_600_000);
       await clock.advance(1000);
       expect(await atOnce(told)).toBeInstanceOf(LockLostError);

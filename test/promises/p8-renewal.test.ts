@@ -66,8 +66,7 @@ onEveryEngine("P8 renewal", (f) => {
     const lease = await client.locks.acquire(f.name(), { ttlMs: 2400, renew: { maxHoldMs } });
     const grantedAt = performance.now();
     const hits = f.gateway.faults.injected;
-    // Loses the first try of the last renewal, which reaches to the end of maxHoldMs. The second one is sent 800 ms
-    // later.
+    // Drop the last renewal, which extends the lease to `maxHoldMs`. Its retry is sent 800 ms later.
     f.gateway.faults.inject({ action: "hang", when: () => performance.now() - grantedAt > 700 });
 
     await ended(lease.signal);
@@ -78,7 +77,6 @@ onEveryEngine("P8 renewal", (f) => {
   });
 });
 
-/** Whether a promise has settled. */
 async function settled(work: Promise<unknown> | undefined): Promise<boolean> {
   const pending = Symbol();
   return (await Promise.race([work, Promise.resolve(pending)])) !== pending;

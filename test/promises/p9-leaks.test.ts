@@ -7,7 +7,7 @@ import { onEveryEngine } from "../support/fixture.ts";
 import { STALL_MS } from "../support/stalls.ts";
 
 const TTL_MS = 3000;
-/** How long a name is remembered after its lease, so that repeated requests get the first answer. */
+/** How long a lock's record outlives its lease, so retries get the original response. */
 const MEMORY_MS = 125_000;
 /** How long a queue is kept without a poll. */
 const QUEUE_MEMORY_MS = 250_000;
@@ -26,7 +26,7 @@ onEveryEngine("P9 nothing leaks", (f) => {
   const expectLifetimes = async (namespace: string, mostMs: number) => {
     for (const key of await keys(namespace)) {
       const pttl = Number(await f.gateway.command("PTTL", key));
-      // A cleanup in the background has deleted it since it was listed.
+      // A background cleanup deleted the key after it was listed.
       if (pttl === -2) continue;
       // -1 means no TTL.
       expect.soft(pttl, key).toBeGreaterThan(0);
@@ -41,7 +41,7 @@ onEveryEngine("P9 nothing leaks", (f) => {
     const lease = async (i: number) => {
       const attemptId = `attempt-${i}-`.padEnd(128, "x");
       const lease = await locks.acquire(name, { attemptId, metadata: "m".repeat(1000), ttlMs: 60_000 });
-      // Forced releases are remembered, too.
+      // Forced releases are recorded too.
       if (i % 2) await lease.release();
       else await locks.forceRelease(name);
     };
@@ -65,7 +65,7 @@ onEveryEngine("P9 nothing leaks", (f) => {
     await Promise.allSettled(waiting);
     await lease.release();
 
-    // Only the cancelled attempt of each remains, for a minute.
+    // Only each waiter's canceled attempt remains, for a minute.
     await vi.waitFor(async () => expect(await memory(namespace)).toBeLessThan(12_288), PATIENCE);
     await expectLifetimes(namespace, QUEUE_MEMORY_MS);
   });
@@ -86,7 +86,7 @@ onEveryEngine("P9 nothing leaks", (f) => {
     const lease = await granted;
     const aborted = Promise.allSettled(Array.from({ length: 12 }, () => locks.acquire(name, { signal })));
     await untilWaiting(f, name, 12);
-    // Node 20 warns from eleven on.
+    // Node 20 warns at 11 or more listeners.
     expect(listeners.size).toBe(1);
     caller.abort();
     await aborted;

@@ -6,7 +6,7 @@ import { type Client, calls, clientOf } from "../properties/calls.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 
 const TTL_MS = 30_000;
-/** The longest time that any method may take: four tries of 5 s with their pauses, or the rest of its lease. */
+/** The longest any method may take: four 5 s tries plus backoff, or the rest of its lease. */
 const BOUND_MS = 31_000;
 
 const silent = vi.fn<typeof fetch>(() => new Promise(() => {}));
@@ -23,7 +23,7 @@ async function outcome(clock: ManualClock, promise: Promise<unknown>) {
   return { settled, tookMs: clock.now() - from };
 }
 
-/** Background work, such as cancelling attempts, must end too, after one TTL at the latest. */
+/** Background work, such as canceling attempts, must also finish within one TTL. */
 async function expectNoTimers(clock: ManualClock): Promise<void> {
   await clock.advance(2 * TTL_MS + BOUND_MS);
   expect(clock.pendingTimers).toBe(0);
@@ -130,7 +130,7 @@ onEveryEngine("a fetch that stops answering after the grant", (fixture) => {
         return 42;
       });
       expect(value).toBe(42);
-      // Web Locks have no clock of their own.
+      // Measure real time, because Web Locks don't have their own clock.
       expect(performance.now() - silentAt).toBeLessThan(1000);
       await expectNoTimers(clock);
     },

@@ -7,9 +7,9 @@ import { watchedClock } from "./clocks.ts";
 import { anything, SECRET } from "./values.ts";
 
 const PAGE = `<!doctype html><html><body><h1>502 Bad Gateway</h1>${SECRET}</body></html>`;
-/** With any status but 200, this is no grant either. */
+/** A valid grant, which must not be accepted unless the status is 200. */
 const GRANT = '{"result":["granted",5,1000,"owner",1000]}';
-/** Bodies that no script returns, whatever the status. None of the others is JSON with a result. */
+/** Invalid response bodies. Only `GRANT` is JSON with a result. */
 const bodies = fc.oneof(
   fc.constantFrom(
     "",
@@ -52,7 +52,7 @@ function codeFor(status: number): string {
 
 const someCall = fc.constantFrom(...Object.keys(calls));
 
-/** The error of a call over this fetch. */
+/** Returns the error that a call throws with this `fetch`. */
 async function errorOf(call: string, fetch: NonNullable<RestStoreOptions["fetch"]>) {
   const clock = watchedClock();
   const outcome = await settled(clock, calls[call]?.(clientOf({ fetch, clock })) ?? Promise.resolve());

@@ -11,7 +11,7 @@ import {
   type Store,
 } from "../../packages/sdk/core/index.ts";
 
-/** The connection of a call, over a store that returns prepared answers. */
+/** A client whose store returns canned responses. */
 export interface Client {
   readonly locks: Locks;
   readonly guard: Guard;
@@ -38,7 +38,7 @@ export const leaseJson: LeaseJSON = {
   ttlMs: TTL_MS,
 };
 
-/** Every public function that sends a request about a name. */
+/** Every public function that sends a request for a named lock. */
 export const named: Readonly<Record<string, (locks: Locks, name: string) => Promise<unknown>>> = {
   acquire: (locks, name) => locks.acquire(name, options),
   tryAcquire: (locks, name) => locks.tryAcquire(name, trying),
@@ -74,7 +74,7 @@ export const calls: Readonly<Record<string, (client: Client) => Promise<unknown>
   "guard.delete": ({ guard }) => guard.delete(NAME, { fence: 7 }),
 };
 
-/** A client over `fetch`, whose store tries each request twice. */
+/** Creates a client whose store uses `fetch` and retries each request once. */
 export function clientOf(
   rest: Partial<RestStoreOptions> & Pick<RestStoreOptions, "fetch">,
   defaults: object = {},

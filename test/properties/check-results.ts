@@ -10,8 +10,8 @@ export type Outcome = { readonly value: unknown } | { readonly error: unknown };
 const TURNS = 20;
 
 /**
- * Calls a function that may throw or reject, and returns the outcome. Throws if it has not settled after a few turns of
- * the event loop, and after `seconds` of the clock.
+ * Calls a function that may throw or reject, and returns the outcome. Throws if it's still pending after a few event
+ * loop turns and `seconds` of clock time.
  */
 export async function soon(call: () => unknown, clock?: WatchedClock, seconds = 60): Promise<Outcome> {
   let outcome: Outcome | undefined;
@@ -34,7 +34,7 @@ export function settled(clock: WatchedClock, work: Promise<unknown>, seconds?: n
   return soon(() => work, clock, seconds);
 }
 
-/** Everything that an error shows. Without the stack, which repeats the message and takes a millisecond to create. */
+/** Everything an error exposes except the stack, which repeats the message and takes a millisecond to build. */
 export function errorText(error: unknown): string {
   const { name, message, cause } = error as Error;
   return inspect([name, message, cause, { ...(error as Error) }], { depth: 9 });
@@ -53,7 +53,6 @@ export function expectStable(error: unknown): HoldfastError {
 /** What happens after the last chunk of a body. */
 export type Ending = "ends" | "breaks" | "stays open";
 
-/** A body that arrives in these chunks. */
 export function streamOf(chunks: readonly Uint8Array[], ending: Ending = "ends"): ReadableStream<Uint8Array> {
   return new ReadableStream({
     start(controller) {
@@ -64,11 +63,11 @@ export function streamOf(chunks: readonly Uint8Array[], ending: Ending = "ends")
   });
 }
 
-/** Splits bytes into chunks, also in the middle of lines and characters. */
+/** Splits bytes into chunks, even in the middle of a line or character. */
 export function cut(bytes: Uint8Array, cuts: readonly number[]): Uint8Array[] {
   const ends = [...cuts.map((at) => at % (bytes.length + 1)), bytes.length].sort((a, b) => a - b);
   return ends.map((end, i) => bytes.slice(ends[i - 1] ?? 0, end));
 }
 
-/** The positions of the splits. */
+/** Split positions for `cut`. */
 export const cuts: fc.Arbitrary<number[]> = fc.array(fc.nat({ max: 5000 }), { maxLength: 30 });

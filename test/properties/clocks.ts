@@ -1,10 +1,9 @@
 import { type ManualClock, manualClock } from "../../packages/dev/testing/index.ts";
 import type { Clock } from "../../packages/sdk/core/index.ts";
 
-/** The longest delay of a timer. Platforms fire longer ones at once. */
+/** The maximum timer delay. Platforms fire longer timers immediately. */
 const LONGEST_TIMER_MS = 2_147_483_647;
 
-/** A manual clock that records invalid delays. */
 export interface WatchedClock extends ManualClock {
   /** Delays that no platform's timer supports. */
   readonly badDelays: number[];

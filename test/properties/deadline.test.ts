@@ -6,13 +6,13 @@ import { type AcquireOptions, createLocks, type Locks } from "../../packages/sdk
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { type Network, OUTAGES, outcomeOf, slowStore } from "./slow-store.ts";
 
-// "Retries and timeouts" in docs/guarantees.md, sentence by sentence.
+// Checks each sentence of "Retries and timeouts" in docs/guarantees.md.
 
 const TTL_MS = 30_000;
 const RUNS = { seed: 1, numRuns: 50 };
 const between = (min: number, max: number) => fc.integer({ min, max });
 const seed = between(1, 1_000_000);
-/** Even, since each way takes whole milliseconds. Timers are rounded up, so the limit itself is too slow. */
+/** Even numbers, so each direction takes whole milliseconds. Timers round up, so `belowMs` itself is too slow. */
 const roundTrips = (belowMs: number) => between(0, belowMs / 2 - 1).map((ms) => 2 * ms);
 const waits = fc.oneof(between(1, 6000), between(1, 20_000));
 const CALLS = {
@@ -28,7 +28,7 @@ function setUp(seed: number, network: Network) {
 }
 
 describe("a call on a free lock", () => {
-  /** The kind of the outage may change from request to request. */
+  /** The type of outage may vary between requests. */
   const kinds = fc.array(fc.constantFrom(...OUTAGES), { minLength: 1, maxLength: 3 });
 
   function duringOutage(
@@ -143,7 +143,7 @@ it("a wait with maxRequests gets a lock that is free four round trips before its
     maxRequests: fc.oneof(between(2, 4), between(2, 40)),
     waitMs: fc.oneof(between(1000, 6000), between(1000, 60_000)),
     roundTripMs: roundTrips(100),
-    /** Most of all within the last claim window, in which a reservation outlasts the wait. */
+    /** Biased toward the last claim window, where a reservation outlives the wait. */
     spareMs: fc.oneof(between(0, 2000), between(0, 60_000)),
     holder: fc.constantFrom("dies", "releases", "renews and releases"),
     hasStream: fc.boolean(),

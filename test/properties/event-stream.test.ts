@@ -9,7 +9,7 @@ import { SECRET } from "./values.ts";
 describe("event streams", () => {
   const CHANNEL = "holdfast:wake:abc";
   const encoder = new TextEncoder();
-  /** Any text that fits on one line. */
+  /** Any single-line string. */
   const line = fc.oneof(
     fc.string({ unit: "binary", maxLength: 40 }).map((text) => text.replaceAll(/[\r\n]/g, "")),
     fc.constantFrom(
@@ -25,12 +25,12 @@ describe("event streams", () => {
     ),
   );
   const field = fc.constantFrom("data: ", "event: ", "id: ", ": ", "retry: ", "data", "data:", " data: ", "");
-  /** Lines of a stream, each with a field and a text. */
+  /** Stream lines, each with a field and a value. */
   const lines = fc.array(fc.tuple(field, line, fc.constantFrom("\n", "\n", "\n\n", "\r\n")), {
     maxLength: 20,
   });
   const endings = fc.constantFrom<Ending[]>("ends", "breaks", "stays open");
-  /** Any bytes, often line ends or the beginning of a message. */
+  /** Arbitrary bytes, often line endings or the start of a message. */
   const garbage = fc
     .array(
       fc.oneof(

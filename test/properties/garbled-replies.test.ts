@@ -20,7 +20,7 @@ describe("P1 replies that make no sense", () => {
         const single = ["granted", fence + 1, remaining, "owner", now];
         const result = several ? ["granted", remaining, "owner", now, fence, fence + 1] : single;
         const clock = watchedClock();
-        // A lease that is about to end is extended before it is returned.
+        // A lease that's about to expire is extended before it's returned.
         const replies = [result];
         const fetch = async () =>
           Response.json({ result: replies.shift() ?? (several ? [remaining, remaining] : [remaining]) });
@@ -54,7 +54,7 @@ describe("P1 replies that make no sense", () => {
       };
       const work = verbs[name]?.().catch(expectStable);
       await clock.advance(9000);
-      // A pause of 50 ms, an acquire, and its cancellation.
+      // Each cycle is a 50 ms delay, an acquire, and a cancel.
       expect(network.requests.length).toBeLessThan(400);
       await clock.advance(2000);
       if (name !== "campaign") await work;

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { anything, around, SECRET } from "./values.ts";
 
-/** The documented limits of all options, as a second implementation. The SDK must accept and refuse the same values. */
+/** An independent implementation of the documented option limits. The SDK must accept and reject the same values. */
 export interface Limit {
-  /** Valid and invalid values, mostly close to the limits. Never `undefined`, which always means "not given". */
+  /** Valid and invalid values, mostly near the limits. Never `undefined`, which always means omitted. */
   readonly values: fc.Arbitrary<unknown>;
   good(value: unknown): boolean;
 }
@@ -69,7 +69,7 @@ const flag: Limit = {
 };
 
 const maxHold = around(10, 30_000, DAY_MS, MAX_MS);
-/** For this option alone. {@link fits} checks it together with `ttlMs`. */
+/** Checks `renew` in isolation. {@link holdFits} checks it against `ttlMs`. */
 const renew: Limit = {
   values: fc.oneof(
     fc.boolean(),
@@ -82,7 +82,7 @@ const renew: Limit = {
     typeof value === "boolean" || (isRecord(value) && hasOnly(value, ["maxHoldMs"]) && "maxHoldMs" in value),
 };
 
-/** None of these values is a lease of the caller. */
+/** None of these values is a lease the caller holds. */
 const within: Limit = {
   values: fc.oneof(fc.constantFrom<unknown[]>({ name: "name" }, ""), anything),
   good: () => false,
@@ -106,7 +106,7 @@ const waitMs: Limit = {
 
 export type Limits = Readonly<Record<string, Limit>>;
 
-/** The options of every call that takes a lock, which `createLocks` can also set for all calls. */
+/** Options accepted by every call that acquires a lock, and by `createLocks` as defaults. */
 const shared: Limits = {
   ttlMs,
   renew,
@@ -122,7 +122,7 @@ const onPlace: Limit = {
   ),
   good: (value) => typeof value === "function",
 };
-/** Add an option that only makes sense for a call that waits here, others to `tryAcquire`. */
+/** Options that only apply to calls that wait. Add other options to `tryAcquire`. */
 const waiting: Limits = { waitMs, maxWaiters: whole(1, 1_000_000), maxRequests: whole(2, 1_000_000) };
 export const tryAcquire: Limits = { ...shared, signal, metadata, attemptId, within };
 export const acquire: Limits = { ...tryAcquire, ...waiting, steal: flag, onPlace };
@@ -168,18 +168,18 @@ export const retry: Limits = {
 };
 export const timeoutMs = whole(1, MAX_MS);
 
-/** Whether a function accepts these options, each checked alone. `undefined` means not given. */
+/** Whether every option is valid in isolation. `undefined` means omitted. */
 export function fits(limits: Limits, value: unknown): boolean {
   if (!isRecord(value) || !hasOnly(value, Object.keys(limits))) return false;
   return Object.entries(value).every(([key, given]) => given === undefined || limits[key]?.good(given));
 }
 
-/** Whether a limited renewal lasts for at least one lease. */
+/** Whether `maxHoldMs` covers at least one TTL. */
 export function holdFits(ttl: unknown, hold: unknown): boolean {
   return whole(Number(ttl ?? 30_000), MAX_MS).good(hold);
 }
 
-/** Valid and invalid options: mostly known ones, rarely an unknown one, and rarely no object at all. */
+/** Generates valid and invalid options: mostly known ones, and rarely an unknown option or a non-object. */
 export function optionsOf(limits: Limits): fc.Arbitrary<unknown> {
   // Most options are omitted, so that the whole object is often valid.
   const absent = { weight: Object.keys(limits).length, arbitrary: fc.constant(undefined) };

@@ -12,7 +12,7 @@ interface Sent {
   readonly args: readonly string[];
 }
 
-/** A store that records requests and refuses them, so that each method sends only its first one. */
+/** A store that records and rejects requests, so each method sends only its first. */
 function refusing(): { store: Store; sent: Sent[] } {
   const sent: Sent[] = [];
   const run: Store["run"] = async (_script, keys, args) => {
@@ -30,7 +30,7 @@ async function codeOf(call: () => Promise<unknown>): Promise<unknown> {
   }
 }
 
-/** All keys that a client uses for a name. */
+/** All keys that a client uses for a lock. */
 async function keysBehind(namespace: string, name: string): Promise<Set<string>> {
   const { store, sent } = refusing();
   const locks = createLocks({ store, namespace });
@@ -39,7 +39,7 @@ async function keysBehind(namespace: string, name: string): Promise<Set<string>>
   return new Set(sent.flatMap(({ keys }) => keys));
 }
 
-/** The key as the server sees it, after JSON and UTF-8. */
+/** The key as the server sees it, after JSON and UTF-8 encoding. */
 function bytesOf(key: string): Buffer {
   return Buffer.from(JSON.parse(JSON.stringify(key)), "utf8");
 }
@@ -49,7 +49,7 @@ type Pair = readonly [namespace: string, name: string, otherSpace: string, other
 /** Two names in two namespaces: random ones, or similar ones that a careless encoding would merge. */
 const pairs: fc.Arbitrary<Pair> = fc.oneof(
   fc.tuple(namespaces, names, namespaces, names),
-  // One has an additional part in the middle. The other has nothing there, or what looks like an escape of that part.
+  // One name has an extra part in the middle. The other has nothing there, or something resembling its escaped form.
   fc
     .record({
       namespace: namespaces,
@@ -163,7 +163,7 @@ describe("P11 guarded keys", () => {
       fc.asyncProperty(keys, keys, async (key, other) => {
         const [fence, otherFence] = [await fenceOf(key), await fenceOf(other)];
         fc.pre(fence !== undefined);
-        // The key with the token cannot be guarded itself, so a guarded value never overwrites a token.
+        // The fencing token's key can't itself be guarded, so a guarded value never overwrites a token.
         expect(await fenceOf(fence as string)).toBeUndefined();
         if (key !== other) expect(otherFence).not.toBe(fence);
       }),

@@ -55,7 +55,7 @@ function inFastify(parse: (stream: NodeJS.ReadableStream) => Promise<unknown>): 
   };
 }
 
-/** Leaves a request as multer does: an empty body, and the upload in `file`. */
+/** Mimics multer, which leaves `body` empty and puts the upload in `file`. */
 const parseUpload: RequestHandler = async (request, _response, next) => {
   const bytes = await buffer(request);
   Object.assign(request, {

@@ -2,20 +2,20 @@ import { expect } from "vitest";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { byAnn } from "../app.ts";
 
-// What the tests of Express and of Fastify share.
+// Helpers shared by the Express and Fastify tests.
 
 export interface Options {
   readonly timeoutMs?: number;
   readonly key?: () => undefined;
 }
 
-/** A retry waits for the first request. */
+/** Options that make a retry wait for the first request. */
 export const optionsWith = (options: Options) => ({ store: memoryStore(), waitMs: 10_000, ...options });
-/** Like an error of the package http-errors. */
+/** Mimics an error from the http-errors package. */
 export const httpError = (statusCode: number) => Object.assign(new Error("no"), { statusCode, expose: true });
 export const otherError = (statusCode: number) => Object.assign(new Error("no"), { statusCode });
 
-/** Returns a function that sends one request again and again, and describes the response. */
+/** Returns a function that sends the same request on every call and summarizes the response. */
 export function callerOf(url: string): (init?: RequestInit) => Promise<string> {
   const headers = byAnn();
   return async (init) => {

@@ -15,7 +15,7 @@ import { serve } from "../../support/serve.ts";
 import { STALL_MS } from "../../support/stalls.ts";
 import { byAnn } from "../app.ts";
 
-// What a handler on Node's server sees when its client leaves, and what the retry gets.
+// Tests what a handler on Node's server sees when its client disconnects, and what the retry receives.
 
 const options = { store: memoryStore(), waitMs: 10_000 };
 
@@ -55,7 +55,7 @@ describe.each([true, false])("with compareBody %s", (compareBody) => {
 });
 
 describe.concurrent("a stream whose client has left", () => {
-  /** Returns the body of the retry, and how long it took from the leaving. */
+  /** Returns the retry's response body and the time since the disconnect. */
   async function leaveAndRetry(stream: RequestHandler) {
     await using server = await serve(express().use(idempotent(stream, options)));
     const init = { method: "POST", headers: byAnn(), body: "unread" };
@@ -144,7 +144,7 @@ describe.concurrent("a stream of Fastify whose client has left", () => {
 it("a slow response over HTTP/2 is replayed as it was written", async () => {
   const handler = idempotent(async (_request, response) => {
     response.write("[1");
-    // Longer than the wrapper holds back the end of a response.
+    // Wait longer than the wrapper delays the end of a response.
     await sleep(200);
     response.end("]");
   }, options);

@@ -14,7 +14,7 @@ import { httpError, optionsWith } from "./caller.ts";
 
 // After `commit()`, no response lets the handler run again, in any framework.
 
-/** Does the work of a request, and returns the status to answer. */
+/** Handles a request and returns the response status. */
 type Pay = (request: object) => number;
 type App = (init: RequestInit) => Response | Promise<Response>;
 
@@ -73,7 +73,7 @@ describe.each(Object.entries(FORMS))("commit() in %s", (_, create) => {
     const statuses: number[] = [];
     for (const body of ["[1]", "[1]", "[1]", "[2]"])
       statuses.push((await send({ method: "POST", headers, body })).status);
-    // After next(), a 503 may be that of a timeout, so it is not replayed.
+    // After next(), a 503 could come from a timeout, so it isn't replayed.
     expect(statuses).toEqual([429, status, expect.toBeOneOf([status, 409]), 422]);
     expect(tries).toBe(2);
   });

@@ -3,12 +3,12 @@ import { startGateway } from "../../../packages/dev/gateway/index.ts";
 import { TOKEN } from "../../support/fixture.ts";
 import { serve } from "../../support/serve.ts";
 
-/** A gateway behind a proxy, which the test can break. */
+/** A gateway behind a fault-injecting proxy. */
 export interface Database extends AsyncDisposable {
   readonly url: string;
   /** While this is set, every connection is closed before its request is executed. */
   isDown: boolean;
-  /** The number of replies after which one is lost, although its request was executed. Counts down. */
+  /** Counts down the replies to deliver before dropping one. The request is still executed. */
   repliesBeforeLoss: number;
 }
 

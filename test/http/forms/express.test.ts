@@ -14,7 +14,7 @@ import { serve } from "../../support/serve.ts";
 import { byAnn } from "../app.ts";
 import { callerOf, httpError, type Options, optionsWith, otherError } from "./caller.ts";
 
-// The ways in which only handlers of Express respond.
+// Tests the ways of responding that are specific to Express.
 
 describe("in Express", () => {
   const onError: ErrorRequestHandler = (error, _request, response, next) =>

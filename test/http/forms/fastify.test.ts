@@ -9,7 +9,7 @@ import { gate } from "../../support/order.ts";
 import { byAnn } from "../app.ts";
 import { callerOf, httpError, type Options, optionsWith, otherError } from "./caller.ts";
 
-// The ways in which only handlers of Fastify respond.
+// Tests the ways of responding that are specific to Fastify.
 
 describe("in Fastify", () => {
   async function start(handler: RouteHandlerMethod, options: Options = {}) {

@@ -2,7 +2,7 @@ import { Hono } from "hono";
 import { idempotency } from "../../../packages/sdk/http/hono/index.ts";
 import { idempotent } from "../../../packages/sdk/http/index.ts";
 
-// The routes of examples/next, in each shape that a fetch handler has.
+// The routes from examples/next, implemented with each fetch handler signature.
 
 type Env = { readonly SHOP_URL: string };
 type Fetch = (request: Request, env: Env, context?: never) => Response | Promise<Response>;
@@ -40,7 +40,7 @@ function withRequest(): Fetch {
   return (request, ...rest) => (request.url.endsWith("/checkout") ? checkout : orders)(request, ...rest);
 }
 
-/** `({ request, … })`, as in SvelteKit and Remix. The latter may throw its response. */
+/** `({ request, … })`, as in SvelteKit and Remix. Remix handlers may throw their response. */
 function withEvent(): Fetch {
   type Event = { readonly request: Request; readonly context: Env };
   const orders = idempotent(({ request, context }: Event) => order(request, context));

@@ -2,7 +2,7 @@ import { env } from "node:process";
 import { serve } from "@hono/node-server";
 import app from "./fetch-apps.ts";
 
-// Serves those apps as is usual in this runtime.
+// Serves fetch-apps.ts with the current runtime's usual server.
 
 type Fetch = (request: Request) => Promise<Response>;
 

@@ -8,7 +8,7 @@ import { type Database, startDatabase } from "./database.ts";
 import { SERVERS } from "./servers.ts";
 import { accept, type Item, type Respond, type Shop, startShop } from "./shop.ts";
 
-// One table of cases for every form of the wrapper.
+// Runs the same cases against every variant of the wrapper.
 
 const PATIENCE = { timeout: 30_000, interval: 50 };
 const everything = new AsyncDisposableStack();
@@ -23,7 +23,7 @@ beforeAll(async () => {
 });
 afterAll(() => everything.disposeAsync());
 
-/** An item whose order is answered only when the test says so. */
+/** Creates an item whose order gets no response until the test calls `finish`. */
 function slowItem(respond: Respond = accept): { readonly item: Item; finish(): void } {
   const { opened, open } = gate();
   return { item: shop.add((response, order) => opened.then(() => respond(response, order))), finish: open };
@@ -38,7 +38,7 @@ function breakDatabase(): () => void {
   return mend;
 }
 
-/** Opens a page, and collects the requests with which it submits its form. */
+/** Opens a page and records its form submissions. */
 async function openForm(url: string): Promise<{ readonly page: Page; readonly posts: readonly unknown[] }> {
   const page = await browser.newPage();
   onTestFinished(() => page.close());
@@ -48,7 +48,7 @@ async function openForm(url: string): Promise<{ readonly page: Page; readonly po
   return { page, posts };
 }
 
-/** The second click comes while the first one's order is under way. Playwright's own click would wait for that. */
+/** Clicks again while the first order is in flight. Playwright's `click` would wait for the order. */
 async function doubleClick(page: Page, item: Item): Promise<void> {
   const { x = 0, y = 0 } = (await page.getByRole("button").boundingBox()) ?? {};
   await page.mouse.click(x + 5, y + 5);
@@ -71,7 +71,7 @@ describe.each(Object.entries(SERVERS))("%s", (form, start) => {
   });
   afterAll(() => stack.disposeAsync());
 
-  /** Orders the item, with its name as the key. */
+  /** Orders the item, using its name as the key. */
   function post({ name }: Item, init: RequestInit = {}): Promise<Response> {
     return fetch(`${url}/orders`, {
       method: "POST",
@@ -89,7 +89,7 @@ describe.each(Object.entries(SERVERS))("%s", (form, start) => {
     return `${response.status} ${said}${response.headers.has("idempotent-replayed") ? " replayed" : ""}`;
   }
 
-  /** Like a caller that follows Retry-After. */
+  /** Retries like a client that honors Retry-After. */
   const retry = (item: Item, init?: RequestInit) =>
     vi.waitFor(async () => {
       const seen = await send(item, init);
@@ -141,10 +141,10 @@ describe.each(Object.entries(SERVERS))("%s", (form, start) => {
   });
 
   it("does not repeat a handler that has thrown", async () => {
-    // Not a closed connection, for which Deno's `fetch` sends the order again by itself.
+    // Send garbage instead of closing the connection, which Deno's `fetch` would retry automatically.
     const item = shop.add((response) => response.socket?.end("not HTTP\r\n\r\n"));
     expect(await send(item)).toMatch(/^500 /);
-    // A wrapper around a fetch handler cannot see the 500 that the framework makes of the error.
+    // A fetch handler's wrapper can't see the 500 that the framework generates from the error.
     expect(await retry(item)).toMatch(
       /Hono|Express|Fastify/.test(form) ? /^500 .* replayed$/s : /^409 answer-not-kept$/,
     );

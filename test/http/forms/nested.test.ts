@@ -9,9 +9,9 @@ import { idempotent } from "../../../packages/sdk/http/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { serve } from "../../support/serve.ts";
 
-// A wrapper inside a wrapper, in each framework.
+// Tests nested wrappers in each framework.
 
-/** Requests come one after the other, so the options need not know how a framework passes them. */
+/** Requests are sequential, so these callbacks don't need the framework's request object. */
 interface Rules {
   readonly scope?: () => string | undefined;
   readonly key?: () => string | undefined;
@@ -60,7 +60,7 @@ const NESTS: Record<string, Nest> = {
   },
 };
 
-/** As middleware does that adds a header to the request and to the response. */
+/** Copies the request and response, like middleware that adds a header to both. */
 function copying(route: (request: Request) => Response | Promise<Response>) {
   return async (request: Request) => {
     const response = await route(new Request(request));
@@ -79,7 +79,7 @@ let user = "";
 const byUser = () => user;
 const SHARED = { scope: () => "everybody" };
 
-/** Sends one key for each of the users, and describes the responses. */
+/** Sends the same key as each user and summarizes the responses. */
 async function answers(nest: Nest, outer: Rules, inner: Rules, users: string[], hasToken = true) {
   const common = { store: memoryStore(), waitMs: 10_000 };
   let runs = 0;

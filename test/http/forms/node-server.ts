@@ -4,7 +4,7 @@ import { fastify } from "fastify";
 import * as forExpress from "../../../packages/sdk/http/express/index.ts";
 import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
 
-// The routes of examples/next in Express or in Fastify.
+// The routes from examples/next, implemented in Express or Fastify.
 
 const { SHAPE, SHOP_URL, PORT } = process.env;
 const FOR_FORMS = { scope: () => "guests", waitMs: 30_000 };

@@ -33,7 +33,7 @@ const onNode = (env: Env) => startBundled("node-servers", [process.execPath], en
 const withFramework = (env: Env) =>
   startApp("node-servers", process.execPath, [sourceOf("node-server.ts")], env);
 
-/** Every form in which a handler runs once, each on a real server. */
+/** Starts a real server for each variant of the idempotency wrapper. */
 export const SERVERS = {
   "a fetch handler on Node": (env) => onNode({ ...env, SHAPE: "request" }),
   "a handler of an event on Node": (env) => onNode({ ...env, SHAPE: "event" }),

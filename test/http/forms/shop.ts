@@ -3,16 +3,16 @@ import { text } from "node:stream/consumers";
 import { type Gate, gate } from "../../support/order.ts";
 import { type Serving, serve } from "../../support/serve.ts";
 
-/** An item that no other test orders. The handler of every form passes its order to the shop, and returns the answer. */
+/** An item unique to one test. Every handler forwards its order to the shop and returns the shop's response. */
 export interface Item {
   readonly name: string;
-  /** How often a handler has ordered it. */
+  /** How many times the item has been ordered. */
   readonly orders: number;
-  /** Resolves when it has been ordered. */
+  /** Resolves on the first order. */
   readonly ordered: Promise<void>;
 }
 
-/** @param order - The number of the order for this item, from 1. */
+/** @param order - This item's order number, starting at 1. */
 export type Respond = (response: ServerResponse, order: number) => unknown;
 
 export interface Shop extends Serving {
@@ -22,7 +22,7 @@ export interface Shop extends Serving {
 export const accept: Respond = (response, order) =>
   response.writeHead(201, { "content-type": "application/json" }).end(String(order));
 
-/** Its page `/form?action=…&item=…` has a form with a new key. */
+/** The shop serves a form with a new key at `/form?action=…&item=…`. */
 export async function startShop(): Promise<Shop> {
   const items = new Map<string, { orders: number; readonly respond: Respond; readonly begun: Gate }>();
   const serving = await serve(async (request, response) => {

@@ -9,7 +9,7 @@ import { Scene } from "./scene.ts";
 
 export const SECRET = "0123456789abcdef";
 
-/** What a client has got. The status is 0 if the response was not completed. */
+/** The response a client received. The status is 0 if it was incomplete. */
 export interface Seen {
   readonly status: number;
   readonly headers: Readonly<Record<string, unknown>>;
@@ -21,7 +21,7 @@ export const BROKEN: Seen = { status: 0, headers: {}, body: "" };
 export const FRAMING = ["content-length", "transfer-encoding"];
 const STREAMS = ["written", "piped", "file"];
 
-/** Ends what hangs. */
+/** Time limit for anything that hangs. */
 export const PATIENCE = { timeout: 5000, interval: 5 };
 
 export function serveScenes(app: RequestListener): Promise<Serving> {
@@ -31,7 +31,7 @@ export function serveScenes(app: RequestListener): Promise<Serving> {
   });
 }
 
-/** Not `fetch`, which hides some headers and refuses some statuses. */
+/** Avoids `fetch`, which hides some headers and rejects some statuses. */
 export async function send(
   url: string,
   { id }: { readonly id: string },
@@ -68,11 +68,11 @@ export async function send(
   }
 }
 
-/** Whether a body that breaks off ends in a 500 or in a closed connection depends on how much has been sent. */
+/** A body that fails midway yields either a 500 or a closed connection, depending on how much was sent. */
 export function expectSame({ reply }: Plan, seen: Seen, expected: Seen): void {
   if (reply === "broken off") expect([BROKEN.status, 500, expected.status]).toContain(seen.status);
   else if (!STREAMS.includes(reply) || "content-length" in expected.headers) expect(seen).toEqual(expected);
-  // A server may count a stream that is ready at once.
+  // A server may compute Content-Length for a stream that's ready immediately.
   else expect(without(FRAMING, seen)).toEqual(without(FRAMING, expected));
 }
 
@@ -83,7 +83,7 @@ export function without(names: readonly string[], { headers, ...seen }: Seen): S
   };
 }
 
-/** Sends the first request of a scene. Returns `undefined` if its client has left as planned. */
+/** Sends a scenario's first request. Returns `undefined` if the client disconnected as planned. */
 export async function sendFirst(url: string, scene: Scene, more?: object): Promise<Seen | undefined> {
   let hasLeft = false;
   const leave = scene.timeToLeave.opened.then(() => {

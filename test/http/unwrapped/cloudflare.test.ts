@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { type CloudflareContext, cloudflareCron } from "../../../packages/sdk/cron/platforms/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 
-// To Cloudflare, a wrapped `scheduled` handler ends as its last attempt would without the wrapper.
+// Cloudflare must see the same outcome from a wrapped `scheduled` handler as from its last attempt run unwrapped.
 
 const attempts = fc.record({
   patch: fc.constantFrom("none", "assigned", "defined"),
@@ -12,7 +12,7 @@ const attempts = fc.record({
 });
 type Attempt = typeof attempts extends fc.Arbitrary<infer T> ? T : never;
 
-/** Returns how many calls its instrumentation has seen. */
+/** Returns the number of `waitUntil` calls that the attempt's instrumentation saw. */
 function play({ patch, background }: Attempt, ctx: CloudflareContext): number {
   const original = ctx.waitUntil.bind(ctx);
   let traced = 0;
@@ -33,7 +33,7 @@ type Scheduled = (
   ctx: CloudflareContext,
 ) => unknown;
 
-/** Cloudflare reports a failure if the handler or any work of `waitUntil` rejects. */
+/** Cloudflare reports a failure if the handler or any `waitUntil` promise rejects. */
 async function fire(list: readonly Attempt[], wrap: (handler: Scheduled) => Scheduled) {
   const left = [...list];
   const failures: Promise<boolean>[] = [];

@@ -4,7 +4,7 @@ import express, { type ErrorRequestHandler, type RequestHandler, type Response }
 import { errorStatusOf } from "./plan.ts";
 import { Scene } from "./scene.ts";
 
-/** Like an error of the package http-errors. */
+/** Mimics an error from the http-errors package. */
 export const httpError = (statusCode: number) => Object.assign(new Error("no"), { statusCode, expose: true });
 
 async function respond(scene: Scene, response: Response): Promise<unknown> {
@@ -29,7 +29,7 @@ const handler: RequestHandler = (request, response, next) => {
 const inFront: RequestHandler = async (request, response, next) => {
   const scene = Scene.of(request.get("x-scene"));
   if (scene.plan.around === "cors") response.set("access-control-allow-origin", "*");
-  // As on-headers does, on which morgan, compression and the sessions are built.
+  // Mimics on-headers, which morgan, compression, and session middleware use.
   if (scene.plan.around === "rewriting") {
     const { writeHead } = response;
     response.writeHead = (...args: unknown[]) =>

@@ -15,7 +15,7 @@ function payloadOf(scene: Scene, reply: FastifyReply): unknown {
   if (kind === "thrown") throw new Error("no");
   if (kind === "HTTP error") throw httpError(errorStatusOf(scene.plan));
   reply.code(status);
-  // Fastify sets the headers of a stream where nothing catches Node's refusal.
+  // Fastify sets a stream's headers where nothing catches Node's invalid header error.
   const isStream = !["value", "bare", "empty"].includes(kind) || scene.plan.around === "rewriting";
   reply.header(header[0], isStream ? encodeURI(header[1]) : header[1]);
   if (kind === "value") return { text: scene.text };
@@ -43,7 +43,7 @@ export async function fastifyApp(
     if (sceneOf(request).plan.around === "cors") reply.header("access-control-allow-origin", "*");
     await sceneOf(request).reach("before the handler");
   });
-  // As @fastify/compress does, it makes a stream of a text.
+  // Converts a string to a stream, like @fastify/compress.
   app.addHook("onSend", (request, reply, payload, done) => {
     if (sceneOf(request).plan.around !== "rewriting" || typeof payload !== "string")
       return done(null, payload);

@@ -41,7 +41,7 @@ async function copying(inner: Fetch, request: Request): Promise<Response> {
 }
 
 export interface Wrappers {
-  /** Around the handler, and for `another wrapper` also around the app. */
+  /** Wraps the handler, and also the app if the plan has `another wrapper`. */
   readonly wrap?: (handler: Fetch) => Fetch;
   readonly middleware?: MiddlewareHandler;
 }
@@ -63,7 +63,7 @@ export function fetchApp({
   const twice = wrap(once);
   return getRequestListener(
     (request) => (sceneOf(request).plan.around === "another wrapper" ? twice : once)(request),
-    // Its own class of responses would hide what Node's does.
+    // The adapter's own `Response` class would mask the behavior of Node's.
     { overrideGlobalObjects: false },
   );
 }

@@ -23,7 +23,7 @@ import { type Fetch, fetchApp } from "./fetch-app.ts";
 import { type Plan, plans, REFUSALS, TOO_LONG } from "./plan.ts";
 import { Scene } from "./scene.ts";
 
-// A wrapper changes nothing else. The judge of each generated handler is the same handler without the wrapper.
+// Differential test: each generated handler must respond the same way with and without the wrapper.
 
 const options = { store: memoryStore() };
 const same = <T>(handler: T) => handler;
@@ -42,11 +42,11 @@ beforeAll(() => void vi.spyOn(console, "error").mockImplementation(() => {}));
 const asReplayed = (seen: Seen) => without([...FRAMING, "set-cookie", "idempotent-replayed"], seen);
 const problemOf = ({ status, body }: Seen) => (status === 409 ? JSON.parse(body).code : undefined);
 
-/** Whether the documents allow that a retry is told that the response was not kept. */
+/** Whether the docs allow a retry to get `answer-not-kept`. */
 function mayBeLost(form: string, { reply, bytes, style }: Plan, expected: Seen): boolean {
-  // A wrapper around a fetch handler cannot see the 500 that the framework makes of an error.
+  // A fetch handler's wrapper can't see the 500 that the framework generates from an error.
   const isUnseen = form === "a fetch handler" && expected.body === "Internal Server Error";
-  // The 503 of a callback may be that of a timeout.
+  // With a callback-style handler, a 503 could come from a timeout.
   const mayBeTimeout = /Express|Fastify/.test(form) && style !== "async" && expected.status === 503;
   return isUnseen || mayBeTimeout || expected === BROKEN || reply === "broken off" || bytes === TOO_LONG;
 }
@@ -72,9 +72,9 @@ it.each(Object.entries(FORMS))(
       if (problemOf(again) === "answer-not-kept" && mayBeLost(form, plan, expected))
         return void expect(scene.runs).toBe(1);
       expectSame(plan, asReplayed(again), asReplayed(expected));
-      // A refusal may count as one although its body breaks off.
+      // A 429 or 503 may release the key even if its body fails midway.
       if (plan.reply === "broken off" && REFUSALS.includes(plan.status)) return;
-      // A request whose client has left before the handler may or may not have run.
+      // If the client disconnected before the handler started, the handler may not have run.
       const isRefusal = REFUSALS.includes(expected.status);
       if (!isRefusal) expect(scene.runs).toBe(1);
       else if (plan.leaves !== "before the handler") expect(scene.runs).toBe(2);

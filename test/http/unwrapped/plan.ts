@@ -1,14 +1,14 @@
 import fc from "fast-check";
 
-/** A handler, the middleware around it and its client. Each framework writes it in its own way. */
+/** Describes a handler, its middleware, and its client. Each framework implements the plan differently. */
 export interface Plan {
-  /** `shared callback`: the answer comes from a connection that all requests use, as with a database driver. */
+  /** `shared callback` responds from a connection that all requests share, as with a database driver. */
   readonly style: "async" | "callback" | "shared callback";
   readonly reply: (typeof REPLIES)[number];
   readonly status: number;
   readonly header: readonly [name: string, value: string];
   readonly bytes: number;
-  /** `rewriting` is what the framework's usual middleware does to a response: it compresses, copies or stamps it. */
+  /** `rewriting` mimics the framework's typical middleware: it compresses, copies, or adds a header to the response. */
   readonly around: "nothing" | "cors" | "rewriting" | "another wrapper";
   readonly leaves: "never" | "before the handler" | "during the work" | "during the body";
 }
@@ -19,7 +19,7 @@ const REPLIES = [
 ];
 
 export const REFUSALS = [429, 503];
-/** Longer than the default of `maxAnswerBytes`. */
+/** Exceeds the default `maxAnswerBytes`. */
 export const TOO_LONG = 70_000;
 export const LENGTHS = [2, 3000, 40_000, TOO_LONG];
 
@@ -33,7 +33,7 @@ const HEADERS = [
 
 const REFUSED_HEADER = ["location", "/thanks?name=Łódź"] as const;
 
-/** Every value is as likely as any other, unless it is listed twice. */
+/** Picks uniformly. List a value twice to make it more likely. */
 export const oneOf = <const T extends unknown[]>(...values: T) =>
   fc.noBias(fc.constantFrom<T[number][]>(...values));
 
@@ -49,11 +49,14 @@ export const plans: fc.Arbitrary<Plan> = fc
   })
   .filter(hasSoundJudge);
 
-/** Node drops the body of an error that follows a 204. After a refused header Fastify drops all, which a replay does not. */
+/**
+ * Excludes plans where the unwrapped handler is an unreliable baseline. Node drops the body of an error that follows a
+ * 204. After an invalid header, Fastify drops all headers, but a replay doesn't.
+ */
 function hasSoundJudge({ status, reply, header, around }: Plan): boolean {
   if (header === REFUSED_HEADER) return status !== 204 && around !== "cors";
   return status !== 204 || reply !== "broken off";
 }
 
-/** The status of the plan's `HTTP error`. */
+/** The status for the `HTTP error` reply. */
 export const errorStatusOf = ({ status }: Plan) => (status >= 400 && status < 600 ? status : 429);

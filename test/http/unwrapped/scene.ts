@@ -23,15 +23,15 @@ afterAll(() => {
 
 const scenes = new Map<unknown, Scene>();
 
-/** One plan as it is played: what the test and the handler know of each other. Requests name it in `x-scene`. */
+/** State shared by the test and the handler during one run of a plan. Requests send its ID in `x-scene`. */
 export class Scene {
   readonly id = crypto.randomUUID();
   readonly plan: Plan;
   readonly text: string;
   readonly file: string;
-  /** Opens when the first client should leave. */
+  /** Opens when the first client should disconnect. */
   readonly timeToLeave = gate();
-  /** Opens when the server has seen a connection of this scene close. */
+  /** Opens when the server sees one of this scenario's connections close. */
   readonly closed = gate();
   runs = 0;
 
@@ -48,7 +48,7 @@ export class Scene {
     return scene;
   }
 
-  /** If the client leaves at this moment, waits until it has. */
+  /** If the plan disconnects the client at this point, waits for the disconnect. */
   async reach(moment: Plan["leaves"]): Promise<void> {
     if (this.plan.leaves === moment) {
       this.timeToLeave.open();
@@ -57,7 +57,7 @@ export class Scene {
     await nextTurn();
   }
 
-  /** Does the handler's work and then answers. Returns a promise only in the style `async`. */
+  /** Simulates the handler's work, then responds. Returns a promise only for the `async` style. */
   work<T>(answer: () => T, onError: (error: unknown) => void): Promise<T> | undefined {
     this.runs++;
     const worked = this.reach("during the work");

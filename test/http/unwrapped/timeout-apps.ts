@@ -4,23 +4,23 @@ import express, { type ErrorRequestHandler, type RequestHandler } from "express"
 import { type FastifyReply, fastify, type RouteHandlerMethod } from "fastify";
 import { httpError } from "./express-app.ts";
 
-/** A route that is still at work when a timeout answers. */
+/** Describes a route that's still running when a timeout responds. */
 export interface Timeout {
   readonly place: "in front" | "in the handler" | "in a router" | "in a hidden router" | "after next()";
   readonly way: "answers" | "passes on an error";
   readonly status: number;
   readonly style: "async" | "callback";
-  /** `at once`: the work ends before the app's error handler or hook has sent the timeout's response. */
+  /** `at once` finishes the work before the app's error handler or hook sends the timeout response. */
   readonly workEnds: "at once" | "after the response";
 }
 
 export interface SlowWork {
-  /** Sets the timer of a request. */
+  /** Registers a request's timeout callback. */
   onTimeUp(fire: () => void): void;
   work(): Promise<void>;
 }
 
-/** Inside the handler, Retry-After makes a timeout's response a refusal, unless the handler has committed. */
+/** Inside the handler, a timeout response with Retry-After would release the key unless the handler has committed. */
 const headersAt = (place: Timeout["place"]) =>
   place === "in front" || place === "after next()" ? { "retry-after": "1" } : {};
 
@@ -57,7 +57,7 @@ export function slowExpressApp(
   return express().use(express.json(), ...steps[place], onError);
 }
 
-/** Fastify has no routers, so every place but the first is in the handler. */
+/** Fastify has no routers, so every `place` except "in front" means inside the handler. */
 export async function slowFastifyApp(
   { place, way, status, style }: Timeout,
   { onTimeUp, work }: SlowWork,

@@ -12,7 +12,8 @@ import { BROKEN, PATIENCE, send } from "./client.ts";
 import { oneOf } from "./plan.ts";
 import { type SlowWork, slowExpressApp, slowFastifyApp, type Timeout } from "./timeout-apps.ts";
 
-// Requests that end without the handler's response. The work runs once, and its key does not stay in progress.
+// Tests requests that end without the handler's response. The work must run once, and the key must not stay in
+// progress.
 
 const options = { store: memoryStore() };
 const same = <T>(handler: T) => handler;
@@ -27,7 +28,7 @@ const timeouts: fc.Arbitrary<Timeout> = fc
     style: oneOf("async", "callback"),
     workEnds: oneOf("at once", "after the response"),
   })
-  // Inside the handler, nothing tells a timeout's 429 from that of a callback, which is a refusal.
+  // Inside the handler, a timeout's 429 is indistinguishable from a callback's, which releases the key.
   .filter(({ place, status }) => place === "in front" || status !== 429);
 
 const retry = (url: string, id: string) =>
@@ -37,7 +38,7 @@ const retry = (url: string, id: string) =>
     return seen;
   }, PATIENCE);
 
-/** Sends a request that times out, and repeats it during the work and after it. */
+/** Sends a request that times out, then retries it during and after the work. */
 async function play(
   { workEnds }: Timeout,
   create: (slow: SlowWork) => RequestListener | Promise<RequestListener>,
@@ -73,7 +74,7 @@ it.each([
     const { first } = await play(timeout, (slow) => create(timeout, slow, same));
     const { last, ...played } = await play(timeout, (slow) => create(timeout, slow, wrap as typeof same));
     expect(played).toEqual({ first, runs: 1 });
-    // After the handler's end, a 500 cannot be told from that of the framework.
+    // Once the handler has returned, a timeout's 500 is indistinguishable from the framework's.
     const hasEnded = timeout.style === "callback" || timeout.workEnds === "at once";
     if (timeout.place === "in front" && !(timeout.status === 500 && hasEnded))
       expect(last.body).toContain("answer-not-kept");

@@ -11,7 +11,7 @@ import { type Fetch, fetchApp } from "./fetch-app.ts";
 import { plans, REFUSALS } from "./plan.ts";
 import { Scene } from "./scene.ts";
 
-// The handlers of idempotent.test.ts as cron routes. Each scene is a job of its own.
+// Runs the handlers from idempotent.test.ts as cron routes, with a separate job per scenario.
 
 const options = { store: memoryStore(), env: { CRON_SECRET: SECRET } };
 const SCHEDULE = { "x-vercel-cron-schedule": `0 ${distantHour()} * * *` };
@@ -49,9 +49,9 @@ it.each([
 
       const ended = [{ state: expect.stringMatching(/succeeded|failed/) }];
       await vi.waitFor(async () => expect(await cron.history(scene.id)).toMatchObject(ended), PATIENCE);
-      // A stream may break off after its run was recorded.
+      // A stream may fail after the run is recorded.
       if (expected === BROKEN || plan.reply === "broken off") return;
-      // Without its caller, `pipeline` throws. The handler has failed then, as it does without the wrapper.
+      // If the client disconnects, `pipeline` throws and the handler fails, with or without the wrapper.
       if (plan.reply === "piped" && !first) return;
       await send(wrapped.url, scene, SCHEDULE);
       const isThrown = plan.reply === "thrown" || plan.reply === "HTTP error";
