@@ -13,7 +13,6 @@ import {
   verbs,
 } from "./verbs.ts";
 
-/** Whether the options are valid defaults of a client. */
 function fitsAsDefaults(defaults: unknown): boolean {
   return (
     defaults === undefined ||

@@ -6,7 +6,7 @@ import { watchedClock } from "./clocks.ts";
 describe("P8 renewal times", () => {
   const thousandths = (min: number, max: number) =>
     fc.integer({ min: min * 1000, max: max * 1000 }).map((n) => n / 1000);
-  /** Leases of one client, short and long. The longest is at most 40 times as long as the shortest. */
+  /** One client's leases. The longest TTL is at most 40 times the shortest. */
   const scenes = fc.record({
     scale: fc.constantFrom(1, 25, 100),
     leases: fc.array(
@@ -19,14 +19,14 @@ describe("P8 renewal times", () => {
       }),
       { minLength: 1, maxLength: 6 },
     ),
-    /** The duration of an answer, as a fraction of the shortest TTL. */
+    /** Response latency, as a fraction of the shortest TTL. */
     delay: thousandths(0, 0.2),
   });
   /** What the client knows about one of its leases. */
   interface Known {
     readonly ttlMs: number;
     readonly holdUntil: number;
-    /** The last answer: when its request was sent, and the reliable time from there. */
+    /** When the last answered request was sent, and how long the lease is safe from then. */
     sentAt: number;
     spanMs: number;
     lease?: Lease;
@@ -95,7 +95,7 @@ describe("P8 renewal times", () => {
         expect(violations).toEqual([]);
         expect(clock.badDelays).toEqual([]);
         for (const { lease, ttlMs, holdUntil, endedAt } of known.values()) {
-          // Held until maxHoldMs, less the drift allowance and the duration of the last answer.
+          // Held until maxHoldMs, minus the drift allowance and the last response's latency.
           expect(lease?.signal.reason).toMatchObject({ code: "lost", reason: "max-hold" });
           expect(endedAt).toBeLessThanOrEqual(holdUntil + 1);
           expect(endedAt).toBeGreaterThanOrEqual(holdUntil - 0.01 * ttlMs - 4 - delay * shortestMs);

@@ -14,7 +14,7 @@ describe("retries", () => {
       maxDelayMs: fc.oneof(ms(1000), ms(LONGEST_MS)),
     }),
     timeoutMs: fc.oneof(fc.integer({ min: 1, max: 5000 }), fc.integer({ min: 1, max: LONGEST_MS })),
-    /** The time limit of the caller: none, infinite, or this long. */
+    /** The caller's time limit. */
     budgetMs: fc.option(fc.oneof(ms(60_000), fc.constantFrom(Number.POSITIVE_INFINITY, -5)), {
       nil: undefined,
     }),
@@ -72,7 +72,7 @@ describe("retries", () => {
             ? { retry: "timeout", text: "late" }
             : { retry: "status", text: "busy", afterMs };
         };
-        /** The pause after the latest try. */
+        /** Bounds on the backoff after the latest attempt. */
         function pause(): { least: number; most: number } {
           const backoffMs = Math.min(policy.maxDelayMs, policy.minDelayMs * 2 ** (count - 2));
           return { least: Math.max(afterMs ?? 0, backoffMs / 2), most: Math.max(afterMs ?? 0, backoffMs) };
@@ -84,7 +84,7 @@ describe("retries", () => {
           .finally(() => {
             settledAt = clock.now();
           });
-        // The longest duration of the longest policy.
+        // Advance by the longest time any policy can take.
         while (settledAt === undefined) await clock.advance(LONGEST_MS);
         const outcome: unknown = await work;
 

@@ -15,7 +15,7 @@ import * as limits from "./limits.ts";
 import { anything, namespaces, SECRET } from "./values.ts";
 import { holds } from "./verbs.ts";
 
-/** Calls a constructor. Returns whether it accepted the options, and throws for errors other than invalid-argument. */
+/** Returns whether a constructor accepts its options. Throws on any error other than invalid-argument. */
 function accepts(make: () => unknown): boolean {
   try {
     make();
@@ -100,7 +100,7 @@ const token: limits.Limit = {
     fc.constantFrom(`${SECRET}\n`, `Bearer ${SECRET}`),
     anything,
   ),
-  // Whitespace around it is removed. Quotes around it are refused.
+  // Surrounding whitespace is trimmed. Surrounding quotes are rejected.
   good: (value) =>
     isMissing(value) ||
     (typeof value === "string" && /^(?!["'`]|[A-Z_]+_[A-Z]+=)[\x21-\x7e]+$/.test(value.trim())),
@@ -112,7 +112,7 @@ const retry: limits.Limit = {
 
 interface Maker {
   readonly takes: limits.Limits;
-  /** The options that name the database, with valid values. */
+  /** Valid values for the options that specify the database. */
   readonly needs: Readonly<Record<string, unknown>>;
   readonly make: (options: never) => unknown;
 }
@@ -138,7 +138,7 @@ describe("P12 constructors", () => {
       fc.assert(
         fc.property(limits.optionsOf(takes), (given) => {
           const filled = limits.isRecord(given) ? { ...given } : given;
-          // They are rarely omitted, so that the other options are tried beside them.
+          // Usually fill in the database options, so the other options get tested too.
           if (limits.isRecord(filled) && Object.keys(filled).length % 8 > 0)
             for (const [key, value] of Object.entries(needs))
               if (filled[key] === undefined) filled[key] = value;

@@ -7,10 +7,10 @@ import { isFirst } from "../../packages/sdk/first/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 
-// Checks each row of "Timeouts when the database is down" in docs/guarantees.md against the figures on the page.
+// Verifies the timings in each row of "Timeouts when the database is down" in docs/guarantees.md.
 
 const page = readFileSync(new URL("../../docs/guarantees.md", import.meta.url), "utf8");
-/** A row is known by the code and the figures of its first cell. */
+/** Identifies a row by the inline code and numbers in its first cell. */
 const keyOf = (cell = "") => cell.match(/`.+?`|\d+/g)?.join(" ");
 const SECONDS = new Map(
   [...page.matchAll(/^\| (.+) \| ([\d.]+) \| ([\d.]+) \|/gm)].map(([, row, silent, failing]) => [
@@ -18,9 +18,9 @@ const SECONDS = new Map(
     { silent: Number(silent), failing: Number(failing) },
   ]),
 );
-/** A call may end this much before its figure, since the pauses between its tries are random. */
+/** A call can finish this much earlier than documented because retry delays are random. */
 const JITTER_MS = 400;
-/** Pauses add up to this much less if nothing but the number of tries ends a call. */
+/** The same allowance for a call that's limited only by its retry count. */
 const JITTER_OF_NINE_TRIES_MS = 2800;
 
 const OUTAGES = [
@@ -33,7 +33,7 @@ const OUTAGES = [
   { name: "answers 503", column: "failing", answer: async () => new Response("", { status: 503 }) },
 ] as const;
 
-/** Clients with the default options, whose requests get this answer for `outageMs` from the call of `goDown`. */
+/** Creates clients with default options. After `goDown`, `answer` handles their requests for `outageMs`. */
 function connect(url: string, name: string, answer: typeof fetch, outageMs = Number.POSITIVE_INFINITY) {
   let downSince: number | undefined;
   const send = vi.fn<typeof fetch>((...request) =>
@@ -83,7 +83,7 @@ const trigger =
 
 const UNAVAILABLE = { reason: { code: "unavailable" } };
 
-/** By the first cell of each row: how its calls settle, and the calls. */
+/** The expected outcome and the calls for each row, keyed by its first cell. */
 const ROWS: Record<string, [object, Call[]]> = {
   "`tryAcquire`": [UNAVAILABLE, fromTheStart(({ locks, name }) => locks.tryAcquire(name))],
   "`isFirst`": [UNAVAILABLE, fromTheStart(first)],

@@ -8,7 +8,7 @@ export type Outage = (typeof OUTAGES)[number];
 
 export interface Network {
   readonly roundTripMs: number;
-  /** The outage that a request meets if it is sent now. */
+  /** The outage, if any, affecting a request sent now. */
   readonly outage?: () => Outage | undefined;
 }
 
@@ -18,7 +18,7 @@ const FAILURES: Partial<Record<Outage, SendOutcome>> = {
   failover: { error: "READONLY You can't write against a read only replica." },
 };
 
-/** A store with the usual tries and time limits and without a stream, which reaches `database` in virtual time. */
+/** A store that reaches `database` in virtual time, with default retries and timeouts but no subscriptions. */
 export function slowStore(clock: Clock, { subscribe: _, ...database }: Store, network: Network): Store {
   const sending =
     (execute: () => Promise<Reply>): Transport["send"] =>
@@ -39,7 +39,7 @@ export function slowStore(clock: Clock, { subscribe: _, ...database }: Store, ne
   };
 }
 
-/** Advances the clock by `forMs`. Returns "ok" or the code of the call's error, and when the call ended. */
+/** Advances the clock by `forMs`. Returns "ok" or the call's error code, and when the call settled. */
 export async function outcomeOf(clock: ManualClock, call: Promise<unknown>, forMs: number) {
   let ended = { outcome: "still waiting", atMs: Number.POSITIVE_INFINITY };
   const end = (outcome: string) => {

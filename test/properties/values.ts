@@ -1,6 +1,6 @@
 import fc from "fast-check";
 
-/** Any UTF-16 unit, often one that is special in keys, or half of a surrogate pair. */
+/** Any UTF-16 code unit, biased toward surrogates and characters that are special in keys. */
 const unit = fc.oneof(
   fc.integer({ min: 0, max: 0xffff }),
   fc.integer({ min: 0xd800, max: 0xdfff }),
@@ -8,7 +8,7 @@ const unit = fc.oneof(
   fc.constantFrom(...[..."%{}:*?[]\\\"' /0d8af"].map((character) => character.charCodeAt(0))),
 );
 
-/** Strings of this many UTF-16 units, with whole pairs and halves. */
+/** Strings that include paired and unpaired surrogates. Lengths are in UTF-16 code units. */
 export function strings(minLength: number, maxLength: number): fc.Arbitrary<string> {
   const of = (part: fc.Arbitrary<string>) =>
     fc.array(part, { minLength, maxLength, size: "max" }).map((parts) => parts.join("").slice(0, maxLength));
@@ -22,14 +22,14 @@ export function strings(minLength: number, maxLength: number): fc.Arbitrary<stri
 /** Lock names: any 1 to 512 UTF-16 units. */
 export const names: fc.Arbitrary<string> = strings(1, 512);
 
-/** Namespaces: 1 to 64 allowed characters, often ones that could be confused. */
+/** Namespaces: 1 to 64 allowed characters, biased toward easily confused ones. */
 export const namespaces = fc.oneof(
   fc.constant("holdfast"),
   fc.stringMatching(/^[ab:.-]{1,6}$/),
   fc.stringMatching(/^[A-Za-z0-9_.:-]{1,64}$/),
 );
 
-/** Represents any secret. No error may contain it. */
+/** A placeholder secret that must never appear in an error. */
 export const SECRET = "sEcret-of-the-caller";
 
 /** Anything that an untyped caller can pass. */

@@ -16,7 +16,7 @@ export interface Verb {
   readonly takes: limits.Limits;
   /** Whether it can be called without options. */
   readonly optional?: boolean;
-  /** Conditions on several options together. */
+  /** Constraints that span multiple options. */
   readonly also?: (options: Options, defaults: Options) => boolean;
   readonly call: (client: RefusingClient, options: unknown) => Promise<unknown>;
 }
@@ -25,7 +25,7 @@ const PERMITS = 7;
 const work = () => {};
 const bad = (value: unknown) => value as never;
 
-/** A limited renewal lasts for at least one lease. */
+/** Checks that `maxHoldMs`, if set, is at least one TTL. */
 export function holds(options: Options, defaults: Options): boolean {
   const renew = options.renew === undefined ? defaults.renew : options.renew;
   const ttlMs = options.ttlMs === undefined ? defaults.ttlMs : options.ttlMs;
@@ -127,25 +127,25 @@ export const verbs: Record<string, Verb> = {
   },
 };
 
-/** The expected result of a call, according to the limits. */
+/** Predicts a call's result from the option limits. */
 export function expected({ takes, optional, also }: Verb, options: unknown, defaults: object): CallResult {
   if (options === undefined) return optional ? "sent" : "refused";
   if (!limits.fits(takes, options) || also?.(options as never, defaults as never) === false) return "refused";
   return (options as { signal?: AbortSignal }).signal?.aborted ? "aborted" : "sent";
 }
 
-/** The result of a call: `refused` without a request, `aborted` as the caller asked, or `sent`. */
+/** `refused`: rejected without a request. `aborted`: canceled by the caller. `sent`: reached the store. */
 export type CallResult = "refused" | "aborted" | "sent";
 
 export type RefusingClient = Client & { readonly network: FaultyFetch };
 
-/** A client whose store refuses the token, so that every accepted call ends after one request. */
+/** A client whose store rejects the token, so every valid call fails after one request. */
 export function refusing(defaults: object = {}): RefusingClient {
   const network = faultyFetch(async () => new Response("", { status: 401 }));
   return { ...clientOf({ fetch: network.fetch, clock: manualClock() }, defaults), network };
 }
 
-/** Calls the function and returns the result. Throws for any other outcome. */
+/** Runs the call and classifies its result. Throws if it isn't a `CallResult`. */
 export async function callResult(
   client: Pick<RefusingClient, "network">,
   call: () => Promise<unknown>,
@@ -158,7 +158,7 @@ export async function callResult(
   if (error === SECRET && sent === 0) return "aborted";
   expect(error).toBeInstanceOf(HoldfastError);
   const { code, lock } = error as HoldfastError;
-  // An error names its lock, and the secret is a valid name.
+  // Errors include the lock name, and the secret is a valid lock name.
   if (lock !== SECRET) expect(errorText(error)).not.toContain("sEcret");
   expect([code, sent > 0]).toEqual(
     code === "unauthorized" ? ["unauthorized", true] : ["invalid-argument", false],

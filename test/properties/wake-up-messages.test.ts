@@ -4,10 +4,10 @@ import { type ManualClock, manualClock } from "../../packages/dev/testing/index.
 import { instant, msUntil } from "../../packages/sdk/core/clock.ts";
 import { createServerClock } from "../../packages/sdk/core/queue/server-clock.ts";
 
-/** A fault of one of a machine's two clocks. The SDK needs the other one to be right. */
+/** A fault in one of a machine's two clocks. The SDK needs the other clock to be correct. */
 type ClockFault = "none" | "monotonic clock stops" | "wall clock is set";
 
-/** The clocks of a machine with a fault, which `disturb` causes once. `time` is the true time. */
+/** A faulty machine's clocks. `disturb` triggers the fault once, and `time` is the true time. */
 function faultyClock(time: ManualClock, trouble: ClockFault) {
   let stoppedMs = 0;
   let setMs = 0;
@@ -29,16 +29,13 @@ describe("P1 leases from notifications", () => {
   const START = 1e12;
   const ms = (max: number) => fc.oneof(fc.integer({ min: 0, max: 50 }), fc.integer({ min: 0, max }));
   const rates = fc.oneof(fc.constantFrom(0.99, 1, 1.01), fc.double({ min: 0.99, max: 1.01, noNaN: true }));
-  /** A sequence of events: replies that show the server's clock, and grants that the client is notified of. */
+  /** One event, such as a response that reveals the server's clock or a grant notification. */
   const happening = fc.record({
     what: fc.constantFrom("request", "request", "grant", "news", "disturb", "pass"),
     pause: ms(20_000),
     there: ms(5000),
     back: ms(5000),
-    /**
-     * How long after the previous reply this one is processed, in milliseconds. Negative if it overtakes the previous
-     * one.
-     */
+    /** Milliseconds between this response's arrival and its processing. */
     noted: ms(3000),
     leaseMs: fc.integer({ min: 10, max: 60_000 }),
     /** The rate of the local clock relative to the server's, from now on. */
@@ -51,7 +48,7 @@ describe("P1 leases from notifications", () => {
     trouble: fc.constantFrom<ClockFault[]>("none", "monotonic clock stops", "wall clock is set"),
     happenings: fc.array(happening, { minLength: 1, maxLength: 25 }),
   });
-  /** The local time for a time of the server's clock, if the relation of their rates changes. */
+  /** Converts between local and server time as their relative rate changes. */
   function serverClock(start: number) {
     const pieces: { local: number; server: number; rate: number }[] = [
       { local: 0, server: START + start, rate: 1 },
@@ -79,7 +76,7 @@ describe("P1 leases from notifications", () => {
         const granted: { at: number; expiry: number; leaseMs: number }[] = [];
         const late: { sentAt: ReturnType<typeof instant>; serverNow: number; notedAt: number }[] = [];
 
-        /** Advances the time, and checks right after each moment at which the server may grant the lock to others. */
+        /** Advances time, checking deadlines right after each moment when the server could reassign the lock. */
         function pass(by: number): void {
           const end = time.now() + by;
           const moments = heard.map(({ expiry }) => server.when(expiry) + 0.001);

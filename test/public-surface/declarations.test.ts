@@ -12,7 +12,7 @@ it("the package's types mention no generic Uint8Array, which TypeScript has only
   expect(files.filter((file) => readFileSync(join(DIST, file), "utf8").includes("Uint8Array<"))).toEqual([]);
 });
 
-/** The libraries that a file of declarations needs, with those of the files that it imports. */
+/** The libraries a declaration file imports, directly or transitively. */
 function librariesOf(file: string, seen = new Set<string>()): string[] {
   if (seen.has(file)) return [];
   seen.add(file);

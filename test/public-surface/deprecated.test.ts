@@ -2,7 +2,7 @@ import { join } from "node:path";
 import ts from "typescript-api";
 import { expect, it } from "vitest";
 
-// What an editor offers for the built package. It strikes deprecated names through, and lists them after the others.
+// Tests editor completions for the built package. Editors strike through deprecated names and list them last.
 
 const FILE = join(import.meta.dirname, "typed.ts");
 

@@ -15,14 +15,14 @@ import {
   USERS_OWN_WITH_PROGRAMS,
 } from "../../scripts/package/entries.ts";
 
-// The build writes the notices from what its plugin has seen, so it misses a bundle that is built without the plugin.
-// This test bundles the same sources with none of the build's code, and reads the libraries from the source maps.
+// The build generates license notices with a plugin, so it misses any bundle built without that plugin. This test
+// bundles the same sources independently and finds the libraries in the source maps.
 
 const DIST = join(PACKAGES, "../dist");
 
 const [list = "", ...sections] = readFileSync(join(DIST, "LICENCES.txt"), "utf8").split(/\n\n-{80}\n/);
 
-/** The folder of each bundled library, by its name, version and licence. */
+/** Each bundled library's folder, keyed by name, version, and license. */
 let bundled: Map<string, string>;
 
 beforeAll(async () => {
@@ -62,13 +62,13 @@ it("the package has no bundle besides those that this test knows", async () => {
     treeshake: false,
   });
   const reached = new Set(chunks.flatMap(({ moduleIds }) => moduleIds.map((id) => relative(DIST, id))));
-  // The template is our own source, which is copied.
+  // The template is a copy of our own source.
   const scripts = globSync("**/*.{js,cjs,mjs}", { cwd: DIST, exclude: ["node_modules", "template"] });
   expect(scripts).toContain("index.js");
   expect(scripts.filter((file) => !reached.has(file))).toEqual([]);
 });
 
-/** The folders of the libraries whose code is in a bundle of these sources. */
+/** Bundles these sources and returns the folders of the included libraries. */
 async function librariesIn(input: string[], usersOwn: readonly string[]): Promise<string[]> {
   const chunks = await bundle({ input, external: usersOwn.map((name) => new RegExp(`^${name}(?:/|$)`)) });
   const sources = chunks.flatMap(({ map, fileName }) =>

@@ -160,7 +160,7 @@ whereVersionsContend("concurrent deliveries to a released version and the curren
           cron.run({ job, occurrence, overlap: "allow", whenRunning: "wait" }, count(occurrence)),
           once(`${job}:${occurrence}`, count(`once ${occurrence}`), { waitMs: 30_000 }),
         ]);
-        // The first release refuses a lock's record once a later version has written it, as when that one waits.
+        // The first release rejects a lock record that a later version has written, for example while waiting.
         const allowRefusal = (error: unknown) => expect(isRefusal(error), String(error)).toBe(true);
         return version.name === "b1fa972" ? deliveries.map((one) => one.catch(allowRefusal)) : deliveries;
       }),

@@ -75,7 +75,7 @@ whereVersionsMeet("a mutex of another version", (f, { first, second, opens }) =>
     });
   });
 
-  // The first release looks for cancellations only where it keeps its own.
+  // The first release only looks for cancellations where it stores its own.
   if (second.name !== "b1fa972")
     it("refuses an attempt that was cancelled", async () => {
       const name = f.name();

@@ -28,7 +28,7 @@ whereVersionsContend("a released version beside the current `once`", (f, version
   ])("reads %s, or takes it for a result that was dropped, and does not run again", async (_, create) => {
     const [{ released, current }, key, again] = [connect(), f.name(), vi.fn()];
     await current(key, create);
-    // The first releases reject for such a result.
+    // Early releases throw on this kind of result.
     const answer = await released(key, again).catch((error) => ({ resultDropped: error.message }));
     const own = await current(key, again);
     expect(own.result).toBeDefined();
@@ -69,7 +69,7 @@ whereVersionsContend("a released version beside the current `once`", (f, version
   it("does not run again after a 500 that `remember` has kept", async () => {
     const [{ released, current }, key, again] = [connect(), f.name(), vi.fn()];
     await current(key, () => new Response("half done", { status: 500 }), { remember: () => true });
-    // The first releases reject for a stored response.
+    // Early releases throw on a stored response.
     await released(key, again).catch((error) => expect(error.message).toMatch(/too long/));
     expect(again).not.toHaveBeenCalled();
   });

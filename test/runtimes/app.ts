@@ -13,14 +13,14 @@ import { fileURLToPath } from "node:url";
 import { type OutputOptions, type RolldownOptions, rolldown } from "rolldown";
 import { installPackage } from "../support/installed.ts";
 
-/** An application with the packages installed as published, and its bundles. */
+/** An app with the packages installed as published, plus its bundles. */
 export interface App extends Disposable {
   readonly folder: string;
-  /** A program that imports the installed packages. */
+  /** A script that imports the installed packages. */
   readonly program: string;
-  /** The modules of a Worker by path, the main one first. */
+  /** The Worker's modules by path, main module first. */
   readonly worker: ReadonlyMap<string, string>;
-  /** The folder with the modules of a page, which loads `global.js`. */
+  /** The folder of modules for a web page that loads `global.js`. */
   readonly page: string;
   /** A single script without imports. */
   readonly script: string;
@@ -30,12 +30,12 @@ const HERE = dirname(fileURLToPath(import.meta.url));
 /** The Redis clients that the adapters support. */
 const CLIENTS = ["@upstash/redis", "ioredis", "redis"];
 
-/** Builds the application. Needs the built packages. */
+/** Requires the packages to be built first. */
 export async function buildApp(): Promise<App> {
   const folder = mkdtempSync(join(tmpdir(), "holdfast-runtimes-"));
   try {
     await installPackage(folder);
-    // In the newest versions, which this folder has.
+    // Link the latest client versions, which are installed in this folder.
     for (const name of CLIENTS) {
       mkdirSync(dirname(join(folder, "node_modules", name)), { recursive: true });
       symlinkSync(join(HERE, "node_modules", name), join(folder, "node_modules", name));
@@ -45,7 +45,7 @@ export async function buildApp(): Promise<App> {
       JSON.stringify({ name: "app", private: true, type: "module" }),
     );
 
-    // Removes only the types. Packages are imported from where they are installed.
+    // Only strips types. Package imports stay external.
     const source = join(folder, "source");
     const input = ["process", "worker", "global"].map((host) => join(HERE, "hosts", `${host}.ts`));
     await bundle({ input, external: (id) => /^[@\w]/.test(id) }, { dir: source });
@@ -74,7 +74,7 @@ export async function buildApp(): Promise<App> {
 }
 
 async function bundle(options: RolldownOptions, output: OutputOptions): Promise<void> {
-  // The runtime must get `await using` unchanged.
+  // `await using` must reach the runtime untranspiled.
   const target = { transform: { target: "esnext" }, tsconfig: false };
   const build = await rolldown({ platform: "neutral", ...target, ...options });
   await build.write(output);

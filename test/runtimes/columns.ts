@@ -22,11 +22,10 @@ import { tcpScenarios } from "./scenarios/tcp.ts";
 const LINES_KEPT = 10;
 
 /**
- * Runs a program that prints a line of JSON for each scenario, and possibly one with its version, and then exits on its
- * own.
+ * Runs a script that prints one JSON line per scenario (and optionally its runtime version), then exits on its own.
  *
- * @returns the version that it printed.
- * @throws Error with its error output if it fails.
+ * @returns the printed version.
+ * @throws Error with the script's error output if it fails.
  */
 async function runProgram(
   [file = "", ...args]: readonly string[],
@@ -35,7 +34,7 @@ async function runProgram(
   const child = spawn(file, args, {
     cwd: app.folder,
     stdio: ["ignore", "pipe", "pipe"],
-    // Without this process's environment variables, which could hide missing settings.
+    // Don't inherit environment variables, which could mask missing settings.
     env: { PATH: process.env.PATH ?? "", HOME: app.folder, TMPDIR: app.folder, NO_COLOR: "1" },
     signal,
     killSignal: "SIGKILL",
@@ -59,7 +58,7 @@ async function runProgram(
 
 export interface Column {
   readonly name: string;
-  /** Unsupported scenarios with the reasons. It is a failure if one of them works. */
+  /** Unsupported scenarios, with reasons. The test fails if one of them works. */
   readonly lacks: Readonly<Record<string, string>>;
   /** Why the runtime cannot run on this machine; undefined if it can. */
   missing(): string | undefined;
@@ -71,17 +70,16 @@ export interface Column {
   run(stage: Stage): Promise<string>;
 }
 
-/** The reason for the unsupported rows of a runtime without TCP. */
+/** Marks every TCP scenario as unsupported. */
 export const withoutTcp = (reason: string): Readonly<Record<string, string>> =>
   Object.fromEntries(tcpScenarios.map(({ name }) => [name, reason]));
 
-/** Everything that a column needs to run. */
+/** The inputs for testing one runtime. */
 export interface Stage {
   readonly app: App;
   readonly setting: Setting;
-  /** The URL of a browser's page. Its origin differs from the gateway's and the worker's. */
+  /** The browser page's URL. Its origin differs from the gateway's and the worker's. */
   readonly pageUrl: string;
-  /** Called with the result of each scenario. */
   readonly report: (report: Report) => void;
   readonly signal: AbortSignal;
 }
@@ -105,7 +103,7 @@ export const ownNode: Column = {
   run: (stage) => runProgram([process.execPath, stage.app.program, JSON.stringify(stage.setting)], stage),
 };
 
-/** The runtime itself, which can be killed. The file in `.bin` would start it as another process. */
+/** Locates the real executable so it can be killed. The `.bin` wrapper would spawn it as a child process. */
 const binary = (path: string): string => fileURLToPath(new URL(`./node_modules/${path}`, import.meta.url));
 
 const missing = (file: string) => () => (existsSync(file) ? undefined : `npm has not brought ${file}`);
@@ -159,7 +157,6 @@ export const edgeVm: Column = {
 const PAGE =
   '<!doctype html><title>Holdfast</title><link rel="icon" href="data:,"><script type="module" src="/global.js"></script>';
 
-/** Serves a page and the modules in a folder. */
 export function servePage(folder: string): Promise<Serving> {
   return serve(async (request, response) => {
     const file = basename(new URL(request.url ?? "/", "http://page").pathname);

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { bundleApp } from "../support/bundle.ts";
 import { npmNodeFile } from "./npm-node.ts";
 
-// Node 20 and 22 cancel the body of a cloned response when they collect it. Node 24, which runs the tests, does not.
+// Node 20 and 22 cancel a cloned response's body when it's garbage-collected. Node 24, which runs the tests, doesn't.
 
 it.each([20, 22])("a copy of a response of idempotent or once keeps its body in Node %i", async (major) => {
   const input = await bundleApp(fileURLToPath(new URL("hosts/copied-response.ts", import.meta.url)), "node");

@@ -130,7 +130,8 @@ describe.each(Object.entries(SERVERS))("a response from fetch, on %s", (runtime,
     expect(results).toEqual(WRAPPERS.map(() => true));
   });
 
-  // Bun and Deno give no sign of whether they decoded this. Deno corrects the headers unless the response is copied.
+  // Bun and Deno don't indicate whether they decoded this body. Deno corrects the headers unless the response is
+  // copied.
   const forBrotli = { Bun: [], Deno: ["idempotency", "idempotent"] }[runtime] ?? WRAPPERS;
   it.each(forBrotli)("is readable through %s if it's chunked binary data in Brotli", async (wrapper) => {
     expect(await isReadable(wrapper, { encoding: "br", body: "binary data", isChunked: true })).toBe(true);

@@ -5,7 +5,7 @@ import { gate } from "../support/order.ts";
 import { serve } from "../support/serve.ts";
 import { SERVERS } from "./servers.ts";
 
-// `app.request()` sends nothing, so it hides what a real server does to the response of a timeout.
+// `app.request()` bypasses the network, so it hides how a real server treats a timeout response.
 
 describe.each(Object.entries(SERVERS))("a handler that ends after the 504, on %s", (_, start) => {
   const stack = new AsyncDisposableStack();
@@ -19,7 +19,7 @@ describe.each(Object.entries(SERVERS))("a handler that ends after the 504, on %s
   });
   afterAll(() => stack.disposeAsync());
 
-  /** Sends the first request, and lets its handler go on when the 504 has been read. */
+  /** Sends the first request and resumes its handler after reading the 504. */
   async function timeOut(path: string, ending: string) {
     const [timedOut, written, finish] = [gate(), gate(), gate()];
     const points = await serve((request, response) => {

@@ -1,6 +1,6 @@
 import { fileURLToPath } from "node:url";
 
-/** The program of another major version of Node, 20 or 22, which npm installs for common platforms. */
+/** Path to the Node 20 or 22 executable, which npm installs on common platforms. */
 export function npmNodeFile(major: number): string {
   const path = `./node_modules/node-${major}-${process.platform}-${process.arch}/bin/node`;
   return fileURLToPath(new URL(path, import.meta.url));

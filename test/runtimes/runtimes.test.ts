@@ -29,7 +29,7 @@ const API_KEY = "runtimes-api-key";
 const COLUMNS: readonly Column[] = [npmNode(20), npmNode(22), ownNode, workerd, deno, bun, chromium, edgeVm];
 const ROWS = [...scenarios, ...tcpScenarios].map(({ name }) => name);
 const LIMIT_MS = 90_000;
-/** Scenarios mostly wait. More runtimes at the same time would only delay each other. */
+/** Scenarios mostly wait, but running more runtimes concurrently would only slow them down. */
 const lanes: Promise<unknown>[] = Array.from({ length: 4 }, () => Promise.resolve());
 const noTcp = redisServerPath() || isCi() ? {} : withoutTcp("redis-server is not installed here");
 

@@ -10,7 +10,7 @@ import { deployedCompatibility } from "../support/worker.ts";
 import { startWorkerd } from "../support/workerd.ts";
 import { bunFile, denoFile } from "./columns.ts";
 
-/** Serves the Hono app that the module at `app` exports by default, and returns the server's URL. */
+/** Serves the Hono app that's the default export of `app`, and returns the server's URL. */
 type StartServer = (stack: AsyncDisposableStack, app: URL) => Promise<string>;
 
 const HOST = fileURLToPath(new URL("../http/hono-server.ts", import.meta.url));

@@ -5,7 +5,7 @@ import type { AcksOptions } from "../../packages/sdk/core/index.ts";
 import { lockService } from "../../packages/service/server/index.ts";
 import { expectProblem, OPERATOR, send, testService } from "../../packages/service/server/test-service.ts";
 
-// The lock service with a database without replicas, so that no write is ever acknowledged.
+// Tests the lock service on a database with no replicas, so writes are never acknowledged.
 
 const service = testService();
 

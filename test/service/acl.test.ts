@@ -9,15 +9,15 @@ import { lockService } from "../../packages/service/server/index.ts";
 import { complete, OPERATOR } from "../../packages/service/server/test-service.ts";
 import { clearBeforeSecondTry } from "../support/second-try.ts";
 
-// A token with exactly the rights in docs/guides/service/README.md. On the real engine, the gateway uses an ACL user with
-// them.
+// Tests a token with exactly the permissions in docs/guides/service/README.md. On the real engine, the gateway uses a
+// matching ACL user.
 
 const rulesIn = (page: string) =>
   /^ACL SETUSER \w+ on >TOKEN (.+)$/m
     .exec(readFileSync(new URL(`../../docs/${page}`, import.meta.url), "utf8"))?.[1]
     ?.split(" ") ?? [];
 const documented = rulesIn("guides/service/README.md");
-/** The rights that locks and jobs need are tested in their own files. */
+/** Permissions for locks and jobs are tested in separate files. */
 const ofJobs = /^(\+hsetnx .+)$/m.exec(
   readFileSync(new URL("../../docs/guides/cron.md", import.meta.url), "utf8"),
 );
@@ -35,7 +35,7 @@ afterEach(() => restrict("allkeys", "allchannels", "+@all"));
 
 const restrict = (...rules: string[]) => gateway.command("ACL", "SETUSER", "default", ...rules, ...OWN);
 
-/** Uses every part of the service that sends commands. Returns the failed requests. */
+/** Exercises every service feature that sends commands. Returns the failed requests. */
 async function everything(): Promise<string[]> {
   const redis = { url: gateway.url, token: "local-token" };
   const troubles: string[] = [];

@@ -4,7 +4,7 @@ import type { Lease } from "../../packages/sdk/core/index.ts";
 import { KEY, type RunningService, startService } from "../client/service.ts";
 import { ISSUER, signToken } from "../client/users.ts";
 
-// The database loses what the service has written, while the service keeps running.
+// Tests losing the database's contents while the service keeps running.
 
 const SOON = { timeout: 10_000, interval: 20 };
 

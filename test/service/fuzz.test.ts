@@ -7,7 +7,7 @@ import { lockService } from "../../packages/service/server/index.ts";
 import { OPERATOR, send, testService } from "../../packages/service/server/test-service.ts";
 import { clearBeforeSecondTry } from "../support/second-try.ts";
 
-// Sends random requests to all routes of the API. Every response must match the API's description.
+// Sends random requests to every API route. Each response must match the OpenAPI spec.
 
 const RUNS = 50;
 
@@ -27,7 +27,7 @@ clearBeforeSecondTry(() => service.gateway);
 
 const validators = new Map<object, ValidateFunction>();
 
-/** Returns the errors of a value, or an empty text. */
+/** Returns validation errors, or an empty string. */
 function faults(schema: object, value: unknown): string {
   // References point into the document.
   const validate =
@@ -54,12 +54,12 @@ function judge(operation: Operation, drawn: Drawn, response: Response, text: str
     expect(text + JSON.stringify([...response.headers])).not.toContain(secret);
   expect(response.headers.get("cache-control")).toBe("no-store");
   expect(response.headers.get("x-content-type-options")).toBe("nosniff");
-  // The service must refuse everything that the description does not allow.
+  // The service must reject anything the spec doesn't allow.
   if (operation.bodySchema && drawn.value !== undefined && faults(operation.bodySchema, drawn.value) !== "")
     expect(response.status, `${JSON.stringify(drawn.value)} was accepted`).toBeGreaterThanOrEqual(400);
 }
 
-/** Generates random requests from an OpenAPI description, valid and damaged ones. */
+/** Used to generate valid and malformed requests from an OpenAPI spec. */
 
 type Schema = Record<string, unknown>;
 type Content = Readonly<Record<string, { readonly schema: Schema }>>;
@@ -91,7 +91,7 @@ function operationsOf({ paths }: Document): Operation[] {
   );
 }
 
-/** Only a few names, so that requests affect the same locks. Some contain special characters. */
+/** A small set of names, so requests hit the same locks. Some contain special characters. */
 const NAMES = ["a/b", "a%2Fb", "%2e%2e", "\u0000", "{a}", "ａ", "a\r\nx: y", "🔒", "x".repeat(512)];
 const name = fc.oneof(
   { weight: 3, arbitrary: fc.constantFrom("a", "b", "tab:1") },
@@ -148,7 +148,6 @@ function onceIn<T>(times: number, arbitrary: fc.Arbitrary<T>): fc.Arbitrary<T | 
   return fc.oneof({ weight: times - 1, arbitrary: fc.constant(null) }, { weight: 1, arbitrary });
 }
 
-/** Generates a value for a schema. */
 function instance({ components }: Document, schema: Schema, seed: number): unknown {
   const value = generateSync(
     { ...schema, components } as never,
@@ -176,7 +175,7 @@ function damaged(value: unknown, damage: { at: number; value: unknown; extra: bo
 
 test("every response matches the API's description", { timeout: 120_000 }, async () => {
   const statuses = new Set<number>();
-  // Some requests find a lock busy, or a name in use as something else.
+  // Make some requests hit a held lock or a name already used by another kind of primitive.
   for (const name of ["a", "b"])
     await send(app, "POST", `/v1/locks/${name}/acquire`, { body: { ttlMs: 600_000 } });
   await send(app, "POST", "/v1/latches/tab:1/count-down", { body: { count: 3 } });

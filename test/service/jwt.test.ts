@@ -92,7 +92,7 @@ describe("tokens with a shared secret", () => {
     expect((await acquire("user:ann:1")).status).toBe(200);
     expectProblem(await acquire("user:anna:1"), 403, "forbidden");
     expectProblem(await acquire("user:ann:2", { ttlMs: 5001 }), 422, "invalid-argument");
-    // A lock delay keeps the name closed like a lease, so it counts toward the limit.
+    // A lock delay blocks the lock like a lease does, so it counts toward the limit.
     expectProblem(await acquire("user:ann:2", { lockDelayMs: 5001 }), 422, "invalid-argument");
     const all = { names: ["user:ann:3"], waitMs: 0, ttlMs: 5000, lockDelayMs: 5001 };
     expectProblem(
@@ -229,7 +229,7 @@ describe("tokens with public keys", () => {
     for (let i = 0; i < 3; i++) expect((await me(caller, await withFirst())).status).toBe(200);
     expect(keyServer.requests).toBe(1);
 
-    // The keys are rotated. An unknown key id is not searched again within 30 s, since anybody can invent one.
+    // Rotate the keys. Unknown key IDs don't trigger another fetch within 30 seconds, because anyone can invent one.
     keyServer.keys = [second.jwk];
     for (let i = 0; i < 3; i++) expectProblem(await me(caller, await withSecond()), 401, "unauthorized");
     expect(keyServer.requests).toBe(1);
@@ -266,7 +266,7 @@ describe("tokens with public keys", () => {
     const own = await pair("RS256", "own");
     const publicText = JSON.stringify(jwk);
     const elliptic = await pair("ES256", "e");
-    // The other key belongs to the issuer, too, for another purpose.
+    // The issuer also owns the second key but uses it for another purpose.
     keyServer.keys = [jwk, elliptic.jwk];
     const caller = callerWith({ algorithms: ["RS256"], jwksUrl: keyServer.url });
     const accepted = await signed({}, { alg: "RS256", kid: "k", key: privateKey });
@@ -292,7 +292,7 @@ describe("tokens with public keys", () => {
     for (const token of forged) expectProblem(await me(caller, token), 401, "unauthorized", INVALID_TOKEN);
     expect(keyServer.requests).toBe(1);
 
-    // With a shared secret, tokens that are signed by a key pair are refused.
+    // With a shared secret, tokens signed by a key pair are rejected.
     const withSecret = callerWith(shared);
     expectProblem(await me(withSecret, await signed({}, { alg: "HS384" })), 401, "unauthorized");
     expectProblem(await me(withSecret, accepted), 401, "unauthorized", INVALID_TOKEN);

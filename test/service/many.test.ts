@@ -4,7 +4,7 @@ import { createCron } from "../../packages/sdk/cron/index.ts";
 import { processHistory } from "../../packages/service/server/history/processing.ts";
 import { type LockApp, lockApp, testService } from "../../packages/service/server/test-service.ts";
 
-// A large installation. The requests of the dashboard must read little of it, and their responses must be small.
+// In a large installation, dashboard requests must read little data and return small responses.
 
 const [LOCKS, JOBS, KEYS, EVENTS] = [10_000, 1000, 5000, 100_000];
 const MOST_REQUESTS = 10;
@@ -60,7 +60,7 @@ beforeAll(async () => {
     gateway.command("XADD", stream, "*", field, event.replace('"seen"', `"order:${i % LOCKS}"`));
   for (const from of parts(EVENTS)) await Promise.all(range(from).map(add));
 
-  // The clock stands still, so what the service reuses does not depend on the speed of the machine.
+  // Freeze the clock so the service's caching doesn't depend on machine speed.
   vi.setSystemTime(Date.now());
   while (await processHistory(app.context));
   for (const path of ["/v1/stuck", "/v1/keys"]) await app.call("GET", path);

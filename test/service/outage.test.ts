@@ -78,7 +78,7 @@ interface Turn {
   readonly to: number;
 }
 
-/** Acquires the lock twice, with as many retries as needed. Failures must be errors, and never a second grant. */
+/** Acquires the lock twice, retrying as needed. Failures must surface as errors, never as duplicate grants. */
 async function takeTurns(client: Client, name: string): Promise<Turn[]> {
   const turns: Turn[] = [];
   while (turns.length < 2) {

@@ -7,7 +7,7 @@ import { newLock, OPERATOR, SOON, send, waitingFor } from "../../packages/servic
 import { onNodes } from "../core/quorum/support/nodes.ts";
 import { TOKEN } from "../support/fixture.ts";
 
-// The lock service with locks on three nodes, and everything else in a separate database.
+// Tests the lock service with locks on three nodes and everything else in a separate database.
 
 const MAX_TTL_MS = 60_000;
 const always = { times: Number.POSITIVE_INFINITY };
@@ -233,7 +233,7 @@ onNodes("the lock service", 3, ({ nodes, name }) => {
     const { lease } = (await post(`${path}/acquire`, { waitMs: 0 })).json;
     expect((await post(`${path}/release`, { owner: lease.owner })).json).toEqual({ outcome: "released" });
     await Promise.all(left.splice(0));
-    // The node has received both requests, in any order.
+    // The node received both requests, in either order.
     expect(await nodes[2]?.gateway.command("GET", `holdfast:{${lease.name}}`)).not.toBeNull();
     expect((await call("GET", path)).json.nodes.some((node: object) => "holder" in node)).toBe(false);
   });

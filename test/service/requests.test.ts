@@ -7,7 +7,7 @@ import { OPERATOR, testService } from "../../packages/service/server/test-servic
 import { serve } from "../support/serve.ts";
 import { startWorker } from "../support/worker.ts";
 
-// A free Worker may send 50 requests. Local workerd does not enforce that, so the gateway counts them.
+// A Worker on the free plan can send 50 subrequests. Local workerd doesn't enforce this, so the gateway counts them.
 
 const service = testService();
 const range = (from: number, count: number) => Array.from({ length: count }, (_, i) => from + i);
@@ -46,7 +46,7 @@ describe.each([
     let url: string;
     let messages = 0;
     beforeAll(async () => {
-      // Each runtime begins without what the other has stored.
+      // Clear the state left by the other runtime.
       const stored = (await service.gateway.command("KEYS", `${namespace}:svc:*`)) as string[];
       if (stored.length > 0) await service.gateway.command("DEL", ...stored);
       const webhook = await serve((_, response) => void response.end(String(++messages)));
@@ -72,14 +72,14 @@ describe.each([
     });
     afterAll(() => stack.disposeAsync());
 
-    /** Returns the body, after checking the requests of the route and of its background work. */
+    /** Checks the route's subrequest count, including background work, and returns the body. */
     async function get(path: string): Promise<string> {
       const count = async () => (await service.gateway.meter.read()).requests + messages;
       const before = await count();
       const answer = await fetch(url + path, { headers: { authorization: `Bearer ${OPERATOR}` } });
       const text = await answer.text();
       expect(answer.status, text).toBe(200);
-      // Background work has no end that can be seen from outside.
+      // We can't observe when background work finishes, so wait for the count to settle.
       let after = await count();
       for (let last = -1; after !== last; after = await count()) {
         last = after;

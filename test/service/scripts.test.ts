@@ -7,12 +7,12 @@ import { lockService } from "../../packages/service/server/index.ts";
 import { OPERATOR, send, testService } from "../../packages/service/server/test-service.ts";
 import { type Serving, serve } from "../support/serve.ts";
 
-// The scripts for operators: `scripts/keys.ts`, which runs `holdfast keys`, and `scripts/smoke.ts`.
+// Tests the operator scripts: `scripts/keys.ts` (which runs `holdfast keys`) and `scripts/smoke.ts`.
 
 const service = testService();
 let app: Hono;
 let server: Serving;
-/** A server that breaks every connection. */
+/** A server that drops every connection. */
 let broken: Serving;
 beforeAll(async () => {
   app = lockService(service.options());
@@ -24,7 +24,6 @@ afterAll(async () => {
   await broken?.stop();
 });
 
-/** Resolves with the exit code and the output. */
 function run(script: string, args: readonly string[], env: Record<string, string>) {
   const file = fileURLToPath(new URL(`../../scripts/${script}.ts`, import.meta.url));
   return new Promise<{ code: number | null; stdout: string; stderr: string }>((resolve) => {

@@ -26,7 +26,7 @@ test("a user's request to acquire or extend costs one command more than the oper
 
   async function costs(token: string, name: string) {
     const acquire = await billed(token, `${name}/acquire`);
-    // The first extension also notes the name for lists.
+    // The first extension also indexes the lock for listing.
     await billed(token, `${name}/extend`);
     return { acquire, extend: await billed(token, `${name}/extend`) };
   }

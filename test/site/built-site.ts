@@ -8,7 +8,7 @@ import { promisify } from "node:util";
 
 export const SITE = join(import.meta.dirname, "../../site");
 export const DIST = join(SITE, "dist");
-/** GitHub Pages serves a repository's site below its name. */
+/** GitHub Pages serves a site under the repository's name. */
 export const BASE = "/some-repository/";
 
 const TYPES: Readonly<Record<string, string>> = {
@@ -18,9 +18,9 @@ const TYPES: Readonly<Record<string, string>> = {
   ".svg": "image/svg+xml",
 };
 
-/** Runs a program on Node, and rejects with its output if it fails. */
+/** Runs a Node script and rejects with its output if it fails. */
 export async function runInSite(...args: string[]): Promise<void> {
-  // Vitest sets NODE_ENV, with which Vue would be built for development.
+  // Override Vitest's NODE_ENV, which would produce a development build of Vue.
   const env = { ...process.env, NODE_ENV: "production", SITE_PATH: BASE };
   await promisify(execFile)(process.execPath, args, { cwd: SITE, env, maxBuffer: 2 ** 26 }).catch(
     ({ stdout, stderr }) => {
@@ -29,13 +29,13 @@ export async function runInSite(...args: string[]): Promise<void> {
   );
 }
 
-/** The built file that a path of the site leads to, if there is one. */
+/** Resolves a URL path to a built file, if one exists. */
 export function fileAt(path: string): string | undefined {
   const file = join(DIST, decodeURIComponent(path.replace(/\/$/, "/index.html")).slice(BASE.length));
   return path.startsWith(BASE) && existsSync(file) ? file : undefined;
 }
 
-/** Serves the built files and nothing else, as a static host does. */
+/** Serves only the built files, like a static host. */
 export async function serveSite() {
   const server = createServer((request, response) => {
     const file = fileAt(new URL(request.url ?? "", "http://site").pathname);

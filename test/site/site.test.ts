@@ -81,7 +81,7 @@ describe("in Chromium", () => {
     };
   });
 
-  /** Opens a page. The test fails for an error in it, and for a request that fails or goes to another host. */
+  /** Opens a page. Page errors, failed requests, and requests to other hosts fail the test. */
   async function open(path: string, options: BrowserContextOptions = {}): Promise<Page> {
     const page = await browser.newPage(options);
     const problems: string[] = [];
@@ -170,7 +170,7 @@ describe("in Chromium", () => {
     await expect.poll(results, SOON).toContain("guides/cron");
     await page.locator("#localsearch-input").fill("take over");
     await expect.poll(results, SOON).toContain("guides/one-editor");
-    // Only stemming matches these word forms, and without stop words the rest would outweigh them.
+    // "debouncing" only matches through stemming, and the other words would outweigh it without stop-word filtering.
     await page.locator("#localsearch-input").fill("how do I do it for debouncing");
     await expect.poll(results, SOON).toContain("guides/sharing");
     await page.locator("#localsearch-input").fill("createLockManager");

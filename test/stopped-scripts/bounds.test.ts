@@ -4,13 +4,13 @@ import { createLocks, restStore, type Store } from "../../packages/sdk/core/inde
 import { killableNetwork, restOptions, untilWaiting } from "../core/waiting/queue.ts";
 import { type Fixture, onEveryEngine } from "../support/fixture.ts";
 
-/** The bounds of P13. */
+/** The limits from guarantee P13. */
 const MAX_COMMANDS_FOR_ONE_NAME = 120;
 const MAX_COMMANDS_FOR_MANY_NAMES = 1200;
 
 const COUNTS = /^cmdstat_(?!eval|info|config|subscribe|unsubscribe)\S+:calls=(\d+)/gm;
 
-/** A client that counts the commands of each of its scripts. Nothing else may run meanwhile. */
+/** A client that counts the commands in each script it runs. Nothing else may run concurrently. */
 function countingClient(f: Fixture) {
   const store = restStore(restOptions(f));
   const counts: number[] = [];
@@ -35,7 +35,7 @@ onEveryEngine("P13 the work of a script is bounded", (f) => {
     const name = f.name();
     const { locks, counts } = countingClient(f);
     const writer = await locks.readWrite(name).write.acquire();
-    // With a cancelled attempt, each waiter costs one more command.
+    // Leave a canceled attempt behind, which makes each waiter cost one more command.
     await f
       .client()
       .locks.readWrite(name)
@@ -84,7 +84,7 @@ onEveryEngine("when more leases have expired than one script ends", (f) => {
     const pool = f.client().locks.semaphore(f.name(), { permits: 1000 });
     for (let i = 1; i < EXPIRED; i++) await pool.acquire({ ttlMs: 60_000, lockDelayMs });
     await pool.acquire({ ttlMs: 61_000, lockDelayMs: lastLockDelayMs });
-    // These push it out of the record, whose holders every script sees.
+    // Push the expired leases out of the lock record, whose holders every script sees.
     for (let i = 0; i < 10; i++) await pool.acquire({ ttlMs: 600_000 });
     await sleep(70_000);
     return pool;

@@ -23,7 +23,7 @@ it("P13 a cancelled waiter gets no reservation, though a stopped script has left
     leaving.abort();
     await cast.pause(PROMPT_MS);
     expect(readQueue(simulation)).not.toContain(entry);
-    // What a script leaves that is stopped right after it has saved the record.
+    // Recreate the state left by a script that stops right after saving the record.
     simulation.server.command("ZADD", QUEUE, ticket, entry);
 
     const releasedAtMs = simulation.time.nowMs;

@@ -9,11 +9,11 @@ import {
   restStore,
 } from "../../packages/sdk/core/index.ts";
 
-/** Leases are short, so that those of dead clients expire soon. */
+/** Short, so dead clients' leases expire quickly. */
 export const TTL_MS = 5000;
 const WAIT_MS = 120_000;
 
-/** A kind of lock, with the same methods for all kinds. */
+/** A common interface for all lock kinds. */
 export interface Kind {
   readonly capacity: number;
   take(locks: Locks, name: string, weight: number): Pick<LockVerbs, "acquire" | "tryAcquire">;
@@ -50,13 +50,13 @@ export function semaphore(permits: number): Kind {
 export const PERMITS = 12;
 export const SEMAPHORE = semaphore(PERMITS);
 
-/** A client in a simulation. Without `woken` it polls. */
+/** Creates a simulated client. It polls unless `woken` is true. */
 export function connect({ url, fetch, clock }: SimulatedClient, woken: boolean): Locks {
   const { run, subscribe } = restStore({ url, token: "token", fetch, clock });
   return createLocks({ store: { run, ...(woken && subscribe && { subscribe }) }, clock });
 }
 
-/** Advances the simulated time until the work has settled. */
+/** Advances simulated time until `work` settles. */
 export async function settled<T>({ time }: Simulation, work: Promise<T>): Promise<T> {
   let over = false;
   const done = work.finally(() => {
@@ -68,7 +68,7 @@ export async function settled<T>({ time }: Simulation, work: Promise<T>): Promis
   return done;
 }
 
-/** All clients of a name while one of its scripts is stopped, and the errors that they saw. */
+/** Tracks a lock's clients and the errors they see while one of its scripts is stopped. */
 export class Cast {
   readonly wrongs: string[] = [];
   readonly kind: Kind;
@@ -90,7 +90,7 @@ export class Cast {
     return this.#simulation.addClient(`${this.name}-${++this.#clients}`);
   }
 
-  /** A user with its own client. */
+  /** Creates an independent client. */
   other(): Locks {
     return connect(this.client(), this.woken);
   }
@@ -102,7 +102,7 @@ export class Cast {
     return lease;
   }
 
-  /** Takes all that is free, which must be what the others have left. */
+  /** Acquires all free capacity and checks that it equals what the other holders left. */
   async fill(): Promise<void> {
     const left = this.kind.capacity - [...this.#held.values()].reduce((sum, weight) => sum + weight, 0);
     const locks = this.other();
@@ -115,7 +115,7 @@ export class Cast {
     if (taken !== left) this.wrongs.push(`${taken} could be had instead of ${left}`);
   }
 
-  /** Waits in the queue, and releases the lock as soon as it gets it. */
+  /** Joins the queue and releases the lock as soon as it's acquired. */
   queue(weight = 1): void {
     const served = this.acquire(weight).then(
       async (lease) => {
@@ -127,7 +127,7 @@ export class Cast {
     this.#waits.push(served);
   }
 
-  /** Checks that the current leases never exceed the capacity. */
+  /** Records a lease and checks that active leases don't exceed the capacity. */
   holds(lease: Lease, weight: number): void {
     this.#held.set(lease, weight);
     let used = 0;
@@ -141,7 +141,7 @@ export class Cast {
     else this.#held.clear();
   }
 
-  /** All clients release their leases, and all waiters are served. */
+  /** Releases all leases and waits until every waiter is served. */
   async end(): Promise<void> {
     const held = [...this.#held.keys()];
     this.#held.clear();

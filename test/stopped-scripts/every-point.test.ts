@@ -4,7 +4,7 @@ import type { Lease } from "../../packages/sdk/core/index.ts";
 import { Cast, connect, settled, TTL_MS } from "./cast.ts";
 import { SCENES, type Scene } from "./scenes.ts";
 
-/** No script runs more commands, however many clients wait or hold. */
+/** The command limit per script, regardless of the number of waiters or holders. */
 const MOST_COMMANDS = 60;
 
 describe.each(["woken", "polling"])("P13 a stopped script, with waiters that are %s", (way) => {
@@ -22,13 +22,13 @@ describe.each(["woken", "polling"])("P13 a stopped script, with waiters that are
         points += Number(stopped);
       }
     expect(wrongs).toEqual([]);
-    // With a live and with a dead client: at least before the record is read, and before it is written.
+    // At least two stop points (before reading and before writing the record), each with a live and a dead client.
     expect(points).toBeGreaterThanOrEqual(4);
   });
 });
 
 /**
- * Runs a scene whose script is stopped after this many commands, and checks the consequences. Returns whether it was
+ * Runs a scenario, stops its script after `after` commands, and checks the result. Returns whether the script was
  * stopped.
  */
 async function play(
@@ -61,7 +61,7 @@ async function play(
   return settled(simulation, played());
 }
 
-/** After the leases of dead clients, the whole capacity is available, and no more. */
+/** Checks that exactly the full capacity is available once dead clients' leases expire. */
 async function expectWhole({ time, server }: Simulation, cast: Cast): Promise<void> {
   const { kind, name, wrongs } = cast;
   const watcher = cast.other();

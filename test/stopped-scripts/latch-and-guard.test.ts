@@ -3,7 +3,7 @@ import { type Simulation, startSimulation } from "../../packages/dev/testing/sim
 import { createGuard, restStore } from "../../packages/sdk/core/index.ts";
 import { Cast, connect, MUTEX, settled } from "./cast.ts";
 
-/** Runs an operation whose first script is stopped after 0, 1, 2 … commands, until one runs to its end. */
+/** Repeats an operation, stopping its first script after 0, 1, 2, … commands, until the script completes. */
 async function atEveryPoint(
   work: (simulation: Simulation, cast: Cast, stop: () => void) => Promise<void>,
 ): Promise<number> {
@@ -81,7 +81,7 @@ describe("P13 no script runs more than 60 commands", () => {
       if (writer) await writer.release();
       else expect(await locks.forceRelease("many")).toBe(true);
       expect(stop.stopped).toBe(false);
-      // The following scripts grant the remaining waiters.
+      // Subsequent scripts grant the lock to the remaining waiters.
       for (const lease of await Promise.all(readers)) expect(lease.remainingMs()).toBeGreaterThan(0);
       if (holding > 0) expect(await locks.inspect("many")).toMatchObject({ used: 0, held: false });
     };

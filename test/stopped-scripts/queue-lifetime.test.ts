@@ -17,7 +17,7 @@ it("P13 the queue keeps a TTL after a script that was stopped when it had skippe
     await join();
     const leaving = new AbortController();
     await join(leaving.signal);
-    // What the stopped script leaves: the score is negative, and the record still counts the waiter.
+    // Recreate the stopped script's state: the score is negative, but the record still counts the waiter.
     const [entry = "", ticket] = command("ZRANGE", queue, "0", "0", "WITHSCORES") as string[];
     command("ZADD", queue, `-${ticket}`, entry);
     leaving.abort();

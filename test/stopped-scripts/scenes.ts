@@ -12,12 +12,12 @@ import {
   WRITER,
 } from "./cast.ts";
 
-/** A state of a lock, and an operation of one client whose script is stopped. */
+/** A scenario: an initial lock state and a client operation whose script is stopped. */
 export interface Scene {
   readonly kind: Kind;
-  /** Prepares the state. Returns the lease of the client, if it has one. */
+  /** Sets up the state. Returns the client's lease, if any. */
   readonly before: (cast: Cast, client: Locks) => Promise<Lease | undefined>;
-  /** Which of its scripts is stopped, by the command that runs it. Default: the first. */
+  /** Selects the script to stop by the command that runs it. Default: the first script. */
   readonly stops?: (command: readonly string[]) => boolean;
   readonly act: (cast: Cast, client: Locks, lease: Lease) => Promise<unknown>;
 }
@@ -28,7 +28,10 @@ const acquire = (weight: number) => async (cast: Cast, client: Locks) =>
 const release = (_: Cast, __: Locks, lease: Lease) => lease.release();
 const extend = (_: Cast, __: Locks, lease: Lease) => lease.extend(TTL_MS + 200);
 
-/** `holders` hold the lock, then the client gets it, and `waiting` others queue. */
+/**
+ * Adds `holders` other holders, then acquires the lock for the client, then queues a waiter for each weight in
+ * `waiting`.
+ */
 function held(weight: number, holders: number, ...waiting: number[]): Scene["before"] {
   return async (cast, client) => {
     for (let i = 0; i < holders; i++) await cast.acquire();
@@ -38,14 +41,14 @@ function held(weight: number, holders: number, ...waiting: number[]): Scene["bef
   };
 }
 
-/** The client gets the lock before so many others that its lease moves to the overflow (overflow.lua). */
+/** Acquires the lock for the client, then adds enough holders to push its lease into the overflow (overflow.lua). */
 async function longHeld(cast: Cast, client: Locks): Promise<Lease> {
   const lease = await cast.acquire(1, { renew: false }, client);
   for (let i = 0; i < 9; i++) await cast.acquire();
   return lease;
 }
 
-/** Others hold the lock, and others wait for it. */
+/** Other clients hold and wait for the lock. */
 function busy(holder: number, holders: number, ...waiting: number[]): Scene["before"] {
   return async (cast) => {
     for (let i = 0; i < holders; i++) await cast.acquire(holder, { renew: false });
@@ -63,7 +66,7 @@ async function queued(cast: Cast, waiting: readonly number[]): Promise<void> {
 }
 
 function breakAll(cast: Cast, client: Locks): Promise<unknown> {
-  // They are notified by their next request.
+  // Holders only find out on their next request.
   cast.forget();
   return client.forceRelease(cast.name);
 }

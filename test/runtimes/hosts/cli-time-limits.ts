@@ -6,7 +6,7 @@ import { examine } from "../../../packages/cli/doctor/examine.ts";
 import type { Check } from "../../../packages/cli/doctor/finding.ts";
 import { tcpStore } from "../../../packages/cli/tcp-store.ts";
 
-// Prints how each of the CLI's time limits ends work that hangs, while garbage is being collected. Needs `--expose-gc`.
+// Prints how each CLI timeout stops a hung operation during garbage collection. Requires `--expose-gc`.
 
 const never = () => new Promise<never>(() => {});
 

@@ -3,7 +3,8 @@ import { idempotent } from "holdfast/idempotency";
 import { memoryStore } from "holdfast/memory";
 import { createOnce } from "holdfast/once";
 
-// Prints the bodies of responses that middleware has copied, after the originals were collected. Needs `--expose-gc`.
+// Prints the bodies of responses copied by middleware after the originals are garbage-collected. Requires
+// `--expose-gc`.
 
 const pay = idempotent(async () => new Response("paid"), { store: memoryStore(), scope: () => "ann" });
 const once = createOnce({ store: memoryStore() });

@@ -3,7 +3,7 @@ import { EdgeVM } from "@edge-runtime/vm";
 import { scenarios } from "../scenarios/index.ts";
 import type { RunByName } from "./global.ts";
 
-// `@edge-runtime/vm`, in which Vercel's tools run edge functions. It accepts a script, but no modules.
+// Host for `@edge-runtime/vm`, where Vercel's tools run edge functions. It accepts scripts but not modules.
 
 const [script = "", setting = ""] = process.argv.slice(2);
 const vm = new EdgeVM();

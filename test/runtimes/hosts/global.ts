@@ -1,7 +1,7 @@
 import { scenarios } from "../scenarios/index.ts";
 import { createWorld, type Report, runScenario, type Setting, type World } from "../scenarios/scenario.ts";
 
-// For runtimes in which the test can call a global function: a page, and a script in a VM.
+// Host for browser pages and VM scripts, where the test calls a global function.
 
 export type RunByName = (name: string, setting: Setting) => Promise<Report | undefined>;
 

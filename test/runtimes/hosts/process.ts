@@ -3,7 +3,7 @@ import { scenarios } from "../scenarios/index.ts";
 import { createWorld, runScenario } from "../scenarios/scenario.ts";
 import { tcpScenarios } from "../scenarios/tcp.ts";
 
-// For Node, Deno and Bun: runs all or the given scenarios, and prints a line of JSON for each.
+// Host for Node, Deno, and Bun. Runs the given scenarios (default: all) and prints one JSON line each.
 
 const { bun, deno, node } = process.versions;
 print({ version: bun ?? deno ?? node });
@@ -13,7 +13,7 @@ const world = createWorld(JSON.parse(setting));
 for (const scenario of all)
   if (names === undefined || JSON.parse(names).includes(scenario.name))
     print(await runScenario(scenario, world));
-// Must exit on its own. Whatever keeps it running would also keep a user's program running.
+// This process must exit on its own. Anything that keeps it alive would also hang a user's script.
 
 function print(line: object): void {
   console.log(JSON.stringify(line));

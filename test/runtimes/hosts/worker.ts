@@ -1,7 +1,7 @@
 import { scenarios } from "../scenarios/index.ts";
 import { createWorld, runScenario, type Setting } from "../scenarios/scenario.ts";
 
-// For workerd: runs one scenario per request, since a request cannot use connections of another one.
+// Host for workerd. Runs one scenario per request because requests can't share connections.
 
 interface Asked {
   readonly scenario: string;

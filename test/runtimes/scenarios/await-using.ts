@@ -1,7 +1,7 @@
 import type { Lease } from "holdfast";
 import { equal, type World } from "./scenario.ts";
 
-// In its own module, since runtimes without the syntax cannot load it.
+// This is a separate module because runtimes without `await using` can't load it.
 
 export async function awaitUsing({ name, first, second }: World): Promise<void> {
   let last: Lease;

@@ -1,7 +1,7 @@
 import { createLocks, type Lease, restStore, type Store } from "holdfast";
 import { check, equal, pause, type Scenario, until, type World } from "./scenario.ts";
 
-/** A lock passes from TCP to REST and back on one redis-server, each time through a notification. */
+/** Hands a lock from a TCP client to a REST client and back on one redis-server, using notifications. */
 export async function handOver(store: Store, { name, namespace, token, redis }: World): Promise<void> {
   const tcp = createLocks({ store, namespace });
   const rest = createLocks({ store: restStore({ url: redis?.gatewayUrl ?? "", token }), namespace });
@@ -84,7 +84,7 @@ export const wakeUp: Scenario = {
   },
 };
 
-/** Waits until no request is pending and no new one starts for a while. */
+/** Waits until no requests are pending and none have started for a while. */
 async function untilQuiet(traffic: { readonly requests: number; readonly pending: number }): Promise<void> {
   let seen = -1;
   await until(async () => {

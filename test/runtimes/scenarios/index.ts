@@ -10,7 +10,7 @@ import { webLocks } from "./web-locks.ts";
 
 export const AWAIT_USING = "await using";
 
-/** They run in every runtime. */
+/** Scenarios that run in every runtime. */
 export const scenarios: readonly Scenario[] = [
   acquire,
   contend,

@@ -20,7 +20,7 @@ export const expire: Scenario = {
   async run({ name, first, second }) {
     const lease = await first.locks.acquire(name, { ttlMs: 1000 });
     const next = await second.locks.acquire(name, { waitMs: 20_000 });
-    // The next holder may begin only after the previous lease has ended for its holder too.
+    // The next lease must not start until the previous holder also considers its lease expired.
     equal(lease.remainingMs(), 0, "the remaining time when the next lease begins");
     await until(() => lease.signal.aborted, "the holder is notified");
     checkLoss(lease.signal.reason, "expired");

@@ -5,7 +5,7 @@ export const response: Scenario = {
   name: "lockedResponse",
   async run({ name, first, second }) {
     const isHeld = async () => (await second.locks.inspect(name)).held;
-    // Longer than what is read ahead.
+    // Larger than the read-ahead buffer.
     const file = new Blob([new Uint8Array(3_000_000)], { type: "application/pdf" });
     const sent = await lockedResponse(first.locks, name, () => new Response(file, { status: 201 }));
     equal([sent.status, sent.headers.get("content-type")], [201, file.type], "the head");

@@ -1,13 +1,13 @@
 import { createLocks, type Locks, type LocksOptions, restStore, type Store } from "holdfast";
 
-/** Something that must work in every runtime. */
+/** A behavior that must work in every runtime. */
 export interface Scenario {
   readonly name: string;
-  /** Resolves if it works, and throws otherwise. */
+  /** Throws on failure. */
   run(world: World): Promise<void>;
 }
 
-/** The runtime does not support what a scenario needs. The test knows whether that is expected. */
+/** Thrown when the runtime lacks a feature the scenario needs. The test decides whether that's expected. */
 class Unsupported extends Error {}
 
 /** A scenario in a module that some runtimes cannot load. */
@@ -32,7 +32,7 @@ export function check(holds: boolean, what: string): asserts holds {
   if (!holds) throw new Error(what);
 }
 
-/** Compares values as JSON, so that values of another realm are equal too. */
+/** Compares values as JSON, which also works across realms. */
 export function equal(actual: unknown, expected: unknown, what: string): void {
   const [is, should] = [actual, expected].map((value) => JSON.stringify(value) ?? String(value));
   if (is !== should) throw new Error(`${what}: ${is}, not ${should}`);
@@ -47,7 +47,6 @@ export async function rejection(work: Promise<unknown>, what: string): Promise<u
   throw new Error(`${what} did not reject`);
 }
 
-/** Waits until the condition holds. */
 export async function until(holds: () => boolean | Promise<boolean>, what: string): Promise<void> {
   for (let left = DEADLINE_MS / LOOK_MS; left > 0; left--) {
     if (await holds()) return;
@@ -60,42 +59,40 @@ export function pause(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));
 }
 
-/** The settings that each runtime gets. */
 export interface Setting {
-  /** Separates the runtimes, which share one gateway. */
+  /** Isolates the runtimes, which share one gateway. */
   readonly namespace: string;
   readonly gatewayUrl: string;
   readonly token: string;
   /** The lock service and its API key. */
   readonly workerUrl: string;
   readonly apiKey: string;
-  /** A port that nobody listens on. */
+  /** Points to a closed port. */
   readonly closedUrl: string;
   /** A redis-server with its own gateway. */
   readonly redis?: { readonly url: string; readonly gatewayUrl: string };
 }
 
-/** A client that competes for locks, like another machine. */
+/** A client that competes for locks as if on a separate machine. */
 interface Client {
   readonly locks: Locks;
   readonly store: Store;
   readonly traffic: ReturnType<typeof countedFetch>;
 }
 
-/** What a scenario can use. */
+/** The context passed to a scenario. */
 export interface World extends Setting {
-  /** A lock name for this scenario only. */
+  /** A lock name unique to this scenario. */
   readonly name: string;
-  /** Two clients, the same for all scenarios, since each may keep a connection open for its stream. */
+  /** All scenarios share these two clients because each may keep a streaming connection open. */
   readonly first: Client;
   readonly second: Client;
   /** Creates another client. */
   client(): Client;
-  /** The options of locks that this platform needs. */
+  /** Lock options this platform requires. */
   readonly platform: Pick<LocksOptions, "waitUntil">;
 }
 
-/** `platform`: options of the locks that the platform needs. */
 export function createWorld(
   setting: Setting,
   platform: Pick<LocksOptions, "waitUntil"> = {},
@@ -143,7 +140,7 @@ function describe(error: unknown): string {
   return `${error.name}: ${error.message}${where && ` (${where.trim()})`}`;
 }
 
-/** Counts the requests of one client: those sent so far, those without an answer yet, and event streams. */
+/** Counts one client's total requests, pending requests, and event streams. */
 function countedFetch() {
   const traffic = { requests: 0, pending: 0, streams: 0 };
   const send: typeof fetch = async (input, init) => {

@@ -1,7 +1,7 @@
 import { handOver } from "./hand-over.ts";
 import { lazy, type Scenario } from "./scenario.ts";
 
-/** For runtimes with TCP. Each imports its client when it runs, since other runtimes cannot load them. */
+/** Scenarios for runtimes with TCP. Redis clients are imported lazily because other runtimes can't load them. */
 export const tcpScenarios: readonly Scenario[] = [
   lazy("holdfast/redis/ioredis", async () => {
     const [{ Redis }, { ioredisStore }] = await Promise.all([

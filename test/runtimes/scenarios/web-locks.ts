@@ -1,7 +1,7 @@
 import { createLockManager } from "holdfast/web-locks";
 import { check, equal, rejection, type Scenario, until } from "./scenario.ts";
 
-/** A client whose lock another manager stole notices it at its next renewal. */
+/** A client only notices that its lock was stolen at its next renewal. */
 const TTL_MS = 1500;
 
 export const webLocks: Scenario = {

@@ -32,7 +32,8 @@ onEveryEngine("alerts over an hour and a half", (fixture) => {
       alerts: { webhooks: [{ url: WEBHOOK, secret }], dashboardUrl: "https://locks.example.com" },
     });
     const pause = () => new Promise((resolve) => setTimeout(resolve, MINUTE_MS / 2));
-    // The requests come between two checks. Otherwise the first of them would begin one, which may see any part of them.
+    // Send the requests between alert checks. Otherwise, the first request would trigger a check that races with the
+    // rest.
     const minute = async (requests: () => Promise<unknown> = async () => {}) => {
       await app.request("/healthz");
       await pause();
@@ -70,7 +71,7 @@ onEveryEngine("alerts over an hour and a half", (fixture) => {
     ]);
     expect(alerts[0]?.name).toBe("backup");
     expect(messages.flatMap(({ resolved }) => resolved)).toMatchObject([{ rule: "held", name: "report" }]);
-    // 450 losses.
+    // The loop reported 450 lost leases.
     expect(alerts.length).toBeLessThan(12);
   });
 });

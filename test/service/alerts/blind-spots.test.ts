@@ -56,7 +56,7 @@ onEveryEngine("alerts have no blind spots", (fixture) => {
       await sleep(60 * MINUTE_MS);
       await scene.minutes(1);
       expect(scene.alerts).toMatchObject([{ rule: "held" }]);
-      // The database has grown, and a pass has begun that has not come to the lock yet.
+      // Simulate a larger database, with a scan that hasn't reached the lock yet.
       const current = { startedAt: Date.now(), steps: 110, node: 0, cursor: "0", silent: 0 };
       await fixture.gateway.command("SET", `${scene.namespace}:svc:scan`, JSON.stringify({ current }));
       await scene.minutes(25);
@@ -143,7 +143,7 @@ onEveryEngine("alerts have no blind spots", (fixture) => {
       return { name, owner: lease.owner, attemptId: lease.attemptId, ttlMs: 60_000 };
     };
     const held = [await acquire("first"), await acquire("second")];
-    // The record is as if the database's clock had been set back by an hour since the grant.
+    // Edit the record as if the database clock went back an hour after the lock was acquired.
     const key = `${scene.namespace}:{first}`;
     const { lastFence } = (await scene.call("GET", "/v1/locks/first")).json;
     const minFence = lastFence + 60 * MINUTE_MS * 1000;
@@ -176,7 +176,7 @@ onEveryEngine("alerts have no blind spots", (fixture) => {
     ]);
     const { text } = await scene.call("GET", "/metrics");
     expect(text).toMatch(/^holdfast_lock_longest_hold_seconds\{tenant=""\} 372\d/m);
-    // The record of a lock has only its latest 8 holders, which have all ended by then.
+    // A lock record lists only its 8 most recent holders, whose leases all expire during this wait.
     await scene.minutes(20);
     expect([scene.alerts.length, scene.resolved.length]).toEqual([1, 0]);
   });
@@ -192,7 +192,7 @@ onEveryEngine("alerts have no blind spots", (fixture) => {
     const due = new Date(Date.now() + 60 * MINUTE_MS);
     const schedule = `${due.getUTCMinutes()} ${due.getUTCHours()} ${due.getUTCDate()} * *`;
     await scene.cron("acme").run({ job: "backup", occurrence: "first", schedule }, () => {});
-    // Its latest request to the service was almost a week ago.
+    // The tenant last called the service almost a week ago.
     const activeAt = Date.now() - (7 * 24 * 60 - 10) * MINUTE_MS;
     await fixture.gateway.command("ZADD", `${scene.namespace}:svc:tenants`, activeAt, "acme");
     for (const pause of [0, 30, 120]) {

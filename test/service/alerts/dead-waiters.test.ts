@@ -3,7 +3,7 @@ import { onEveryEngine } from "../../support/fixture.ts";
 import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./scene.ts";
 
 onEveryEngine("waiters that have died", (fixture) => {
-  /** For each name, a held lock with this many waiters that never open their stream. */
+  /** Acquires each lock and queues waiters that never open their streams. */
   async function startWithDead(names: readonly string[], waiters: number) {
     const scene = await startScene(fixture, {}, { waitedMs: MINUTE_MS });
     const setUp = scene.startInstance();

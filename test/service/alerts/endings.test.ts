@@ -82,7 +82,7 @@ onEveryEngine("an alert about a job", (fixture) => {
       expect(scene.alerts).toMatchObject([{ text: expect.stringContaining("(a run was cut off)") }]);
       expect((await scene.cron().status()).jobs).toMatchObject([failing]);
       expect((await scene.call("GET", "/v1/jobs")).json.jobs).toMatchObject([failing]);
-      // The deliveries between the listed ones and the crash were not missed.
+      // Deliveries between the crash and the listed runs must not count as missed.
       const { json } = await scene.call("GET", "/v1/jobs/sync?limit=3");
       expect(json).toMatchObject({ ...failing, runs: { length: 3 }, missed: [] });
     });

@@ -5,7 +5,7 @@ import { type Fixture, onEveryEngine, TOKEN } from "../../support/fixture.ts";
 import { startVirtualGateway } from "../../support/virtual/gateway.ts";
 import { MINUTE_MS, sleep, startScene } from "./scene.ts";
 
-/** A service on a quorum, and a client of jobs that keeps its locks on them. */
+/** Starts a service on a quorum, and a cron client that uses the same nodes for locks. */
 async function startOnQuorum(fixture: Fixture, { nodeCount = 3, otherKeys = 0 } = {}) {
   const nodes = [];
   for (let i = 0; i < nodeCount; i++) {
@@ -33,7 +33,7 @@ async function startOnQuorum(fixture: Fixture, { nodeCount = 3, otherKeys = 0 } 
   });
   return {
     scene,
-    /** Resolves once a run has begun that never ends by itself. */
+    /** Starts a run that never finishes. Resolves once it's running. */
     begin: (job: string) =>
       new Promise<void>((begun, refused) => {
         const run = cron.run({ job, occurrence: "first" }, () => {

@@ -105,7 +105,7 @@ onEveryEngine("a database with many other keys", (fixture) => {
         await sleep(MINUTE_MS / 3);
         await call("GET", "/healthz");
       }
-    // The pass that has just begun is not paid for yet.
+    // The extra steps allow for a scan that just started and hasn't been averaged out yet.
     expect(scene.count("SCAN")).toBeLessThanOrEqual(30 + 5);
     expect(scene.count("SCAN")).toBeGreaterThan(10);
   });

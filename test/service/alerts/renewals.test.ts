@@ -4,13 +4,14 @@ import type { LockServiceOptions } from "../../../packages/service/server/index.
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
 import { MINUTE_MS, type Scene, sleep, startScene } from "./scene.ts";
 
-// The service does not look at a lock while it renews its lease. No loss may be missed, late or misdated for that.
+// The service doesn't inspect a lock while renewing its lease. That must not cause missed, late, or misdated loss
+// reports.
 
 const TTL_MS = 15_000;
 const RENEWAL_MS = 5000;
-/** The grace for a release, and the pause between two looks at the history. */
+/** The release grace period plus the history polling interval. */
 const FOUND_WITHIN_MS = 3000 + 15_000 + RENEWAL_MS;
-/** An instance checks its alerts with the first request after 55 seconds. */
+/** An instance checks alerts on the first request after 55 seconds. */
 const NEXT_CHECK_MS = MINUTE_MS + RENEWAL_MS;
 
 type Call = Scene["call"];

@@ -19,7 +19,7 @@ const SECRET = "whsec_aG9sZGZhc3QtdGVzdHMtaG9sZGZhc3QtdGVzdHM=";
 
 export const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** A service with alerts on an empty database, with what it sends to the database and to its webhook. */
+/** Starts a service with alerts on an empty database, recording its database and webhook requests. */
 export async function startScene(
   fixture: Fixture,
   more: Partial<LockServiceOptions> = {},
@@ -58,7 +58,7 @@ export async function startScene(
     redis,
     namespace,
     operatorKey: OPERATOR,
-    // Equal options would share their memory.
+    // Instances with identical options would share in-memory state.
     keyCacheMs: ++instances,
     alerts: settings,
     onEvent: (event) => event.type === "trouble" && troubles.push(event),
@@ -66,7 +66,7 @@ export async function startScene(
   });
   function startInstance() {
     const app: Hono = lockService(createOptions());
-    /** Returns the answer after all background work, with the number of requests that the service has sent. */
+    /** Waits for background work, then returns the response and the number of requests the service sent. */
     return async (method: string, path: string, ask?: Ask) => {
       const before = requests.length;
       const answer = await complete(app, method, path, ask);
@@ -83,16 +83,16 @@ export async function startScene(
     troubles,
     call,
     startInstance,
-    /** Unlike a process, an isolate of a Worker does not begin by reading everything. */
+    /** Unlike a process, a Worker isolate doesn't read everything at startup. */
     checkInNewIsolate: () => checkAll(lockApp(createOptions()).context, settings, false),
     cron,
-    /** Takes locks directly from the database. */
+    /** A lock client that bypasses the service. */
     locks: (tenant?: string) => createLocks({ store, namespace: namespaceOf(tenant) }),
     fail: (job: string, tenant?: string, error = "no space left") =>
       cron(tenant).run({ job, occurrence: "first", throwOnFailure: false }, () =>
         Promise.reject(new Error(error)),
       ),
-    /** Starts a run whose process never reaches the database again. Resolves once it has begun. */
+    /** Starts a run whose process never reaches the database again. Resolves once it's running. */
     crash: (options: CronRunOptions) =>
       new Promise<void>((begun, refused) => {
         let isDead = false;
@@ -105,9 +105,9 @@ export async function startScene(
         });
         run.then(({ outcome }) => refused(new Error(`The run did not begin: ${outcome}.`)), refused);
       }),
-    /** How often the service has sent a command. */
+    /** How many times the service sent a command. */
     count: (command: string) => requests.join().toUpperCase().split(`["${command}"`).length - 1,
-    /** Lets time pass while a monitor calls once a minute. */
+    /** Advances time while a monitor calls the service once a minute. */
     async minutes(count: number) {
       for (let i = 0; i < count; i++) {
         await sleep(MINUTE_MS);

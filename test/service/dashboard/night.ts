@@ -8,8 +8,8 @@ import type {
   StuckBody,
 } from "../../../packages/service/protocol/types.ts";
 
-// What the person on call finds at night: a lock with 246 waiters, of which 60 have died, and jobs that failed hours
-// ago. A real service would need that long to get there, so its answers are replaced. Everything else is real.
+// An overnight incident: a lock with 246 waiters (60 dead), and jobs that failed hours ago. A real service would take
+// hours to reach this state, so its responses are mocked. Everything else is real.
 
 const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
@@ -18,7 +18,7 @@ const HOUR = 60 * MINUTE;
 export const STUCK = "payments:settle";
 const WAITERS = 246;
 
-/** Replaces the service's answers for this page. */
+/** Mocks the service's responses for this page. */
 export async function showNight(page: Page): Promise<void> {
   const now = Date.now();
   const row = stuckRow(now);
@@ -112,14 +112,14 @@ function history(now: number): HistoryBody["events"] {
   );
   return [...before, hold(now - 7 * HOUR, 0), ...waits].map((event, i) => ({
     ...event,
-    // An expiry is noticed and recorded later.
+    // Expirations are detected and recorded after the fact.
     id: `${event.type === "expired" ? now : event.at}-${i}`,
   }));
 }
 
 type State = "failed" | "succeeded" | "abandoned";
 
-/** `backup` failed, `report` was not delivered since the night before the last, and `import` was killed. */
+/** `backup` failed, `report` hasn't been delivered since the night before last, and `import` was killed. */
 function jobsAt(now: number): JobPageBody["jobs"] {
   const job = (name: string, latest: number, states: readonly [State, ...State[]], more = {}) => {
     const runs = states.map((state, back) => {

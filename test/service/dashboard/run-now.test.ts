@@ -6,8 +6,8 @@ import { commandLine } from "../../cli/cli.ts";
 import { fails } from "../../cron/client.ts";
 import { onRealEngine, TOKEN } from "../../support/fixture.ts";
 
-// "Run again" tells from a run's record how to start it, so these runs are recorded by the real callers, and the
-// line that it shows is run.
+// "Run again" derives a command from the run's record. These tests record runs through the real callers, then execute
+// that command.
 
 onRealEngine("the way to run a job now", (f) => {
   const cli = commandLine(() => f.gateway);

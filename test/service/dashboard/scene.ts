@@ -9,7 +9,7 @@ import { chromiumPath } from "../../../scripts/system-packages.ts";
 import { startChromium } from "../../support/chromium.ts";
 import { startWorker } from "../../support/worker.ts";
 
-// The dashboard in a real environment: Chromium, and the Worker in workerd with a real engine.
+// Dashboard fixtures: Chromium, plus the Worker in workerd with a real engine.
 
 const STORE_TOKEN = "store-token";
 export const OPERATOR = "operator-key-of-the-dashboard-tests";
@@ -20,7 +20,7 @@ const SCREENSHOTS = fileURLToPath(new URL("screenshots/", import.meta.url));
 export type Scene = Awaited<ReturnType<typeof startScene>>;
 
 interface SignIn {
-  /** Default: the operator's. */
+  /** Default: the operator key. */
   readonly key?: string;
   readonly tenant?: string;
   /** The URL of another service. */
@@ -51,15 +51,14 @@ async function startScene(stack: AsyncDisposableStack) {
   return {
     url: worker.url,
     context,
-    /** A tenant's locks without the service, over the database's own protocol. */
+    /** A tenant's lock client that bypasses the service. */
     beside: (tenant?: string) =>
       createLocks({ store, namespace: tenant === undefined ? "holdfast" : `holdfast.${tenant}` }),
-    /** The same for jobs. */
+    /** A cron client that bypasses the service. */
     cron: (host: string) => createCron({ store, host }),
     store,
     /** Sends a request to the service, as the operator by default. */
     call,
-    /** Acquires a lock, or waits for it, and returns the lease. */
     async acquire(name: string, wish = {}): Promise<{ name: string; owner: string; fence: number }> {
       const body = { ttlMs: 600_000, waitMs: 0, ...wish };
       const { status, json } = await call("POST", `/v1/locks/${encodeURIComponent(name)}/acquire`, body);
@@ -75,7 +74,7 @@ async function startScene(stack: AsyncDisposableStack) {
   };
 }
 
-/** Another service, with locks on three nodes. */
+/** Starts a second service with locks on three nodes. */
 async function startNodes(url: string) {
   await using stack = new AsyncDisposableStack();
   const start = () => startGateway({ port: 0, tokens: STORE_TOKEN });
@@ -126,10 +125,10 @@ async function visit(page: Page) {
     void dialog.dismiss();
   });
   page.on("console", (message) => {
-    // Chromium reports violations of the policy on the console.
+    // Chromium logs CSP violations to the console.
     if (/content security policy/i.test(message.text())) faults.push(message.text());
   });
-  /** Checks that the page is not wider than the window, and has no serious problem for axe. Takes a screenshot. */
+  /** Checks for horizontal overflow and serious axe violations, then takes a screenshot. */
   async function look(view: string): Promise<void> {
     expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), view).toBe(0);
     await page.evaluate(axe.source);
@@ -160,7 +159,7 @@ async function visit(page: Page) {
         location.hash = to;
       }, hash),
     look,
-    /** The same in a large window and on a phone, in light and dark. */
+    /** Runs `look` in a large light-mode window and on a dark-mode phone. */
     async lookAtSizes(view: string) {
       for (const [width, colorScheme] of SIZES) {
         await page.setViewportSize({ width, height: 900 });
@@ -173,7 +172,7 @@ async function visit(page: Page) {
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/** All tests share a `scene`, and each has its own tab: `page` is Playwright's, and `visit` has what users do there. */
+/** Tests share the `scene` fixture. Each gets its own tab: a Playwright `page`, plus user actions in `visit`. */
 export const test = base
   // biome-ignore lint/correctness/noEmptyPattern: Vitest reads what a fixture needs from this pattern.
   .extend("scene", { scope: "file" }, async ({}, { onCleanup }) => {
@@ -182,7 +181,7 @@ export const test = base
     return startScene(stack);
   })
   .extend("visit", async ({ scene, task }, { onCleanup }) => {
-    // Tests use fixed names, which the first try has taken.
+    // On a retry, clear the fixed names used by the previous attempt.
     if (task.result?.retryCount) await scene.clear();
     const page = await scene.context.newPage();
     const { faults, ...visited } = await visit(page);

@@ -8,7 +8,7 @@ import { clearBeforeSecondTry } from "../../support/second-try.ts";
 import { serve } from "../../support/serve.ts";
 import { type RunningWorker, startWorker } from "../../support/worker.ts";
 
-// The service and its pages as a Worker: its variables, and what depends on the runtime.
+// Tests the service and its pages as a Worker: environment variables and runtime-specific behavior.
 
 const KEY = "operator-key";
 const SECRET = "a secret that is thirty-two bytes or longer";

@@ -48,14 +48,14 @@ export function finishAsk(task: Task, fence: number, state: FinishAsk["state"]):
   };
 }
 
-/** A command whose script is stopped, and what was done before it. */
+/** A command whose script is stopped, plus its setup. */
 export interface StoppedCommand {
   readonly what: string;
   readonly before?: (commands: CronCommands, task: Task) => Promise<unknown>;
   readonly command: (commands: CronCommands, task: Task) => Promise<unknown>;
-  /** Another occurrence keeps the task from starting. */
+  /** Another occurrence prevents the task from starting. */
   readonly heldByOther?: boolean;
-  /** The history does not contain the run, since its start is lost. */
+  /** The run is missing from the history because its start was lost. */
   readonly unlisted?: boolean;
 }
 
@@ -77,7 +77,7 @@ const other =
   (commands, task) =>
     step(commands, "job" in task ? { ...task, occurrence: "other" } : task);
 
-/** Cases that also apply to a key of `once`. */
+/** Cases that apply to both jobs and `once` keys. */
 export const TASK_COMMANDS: readonly StoppedCommand[] = [
   { what: "the first begin", command: begin(10) },
   { what: "a begin after a failure", before: after(begin(10), finish(10, "failed")), command: begin(20) },
@@ -103,7 +103,7 @@ export const TASK_COMMANDS: readonly StoppedCommand[] = [
 
 const HOLD = { lockAtLeastForMs: 50_000, scheduledAt: Date.UTC(2026, 0, 1) };
 
-/** Cases that only jobs have: holds, histories, skipped deliveries. */
+/** Adds the job-only cases: holds, histories, and skipped deliveries. */
 export const JOB_COMMANDS: readonly StoppedCommand[] = [
   ...TASK_COMMANDS,
   { what: "a begin that holds others off", before: other(begin(5)), command: begin(10, HOLD) },

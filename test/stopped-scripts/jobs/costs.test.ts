@@ -6,7 +6,7 @@ import { MOST_CALLS } from "./points.ts";
 const HOUR_MS = 3_600_000;
 
 onRealEngine(`no script of jobs runs more than ${MOST_CALLS} commands, however much data there is`, (f) => {
-  /** A script that takes longer is stopped from now on. */
+  /** From now on, stops any script that exceeds `MOST_CALLS` commands. */
   const limitScripts = () =>
     f.gateway.faults.inject({
       action: "stop-script",

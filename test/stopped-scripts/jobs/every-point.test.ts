@@ -57,7 +57,7 @@ onRealEngine("a script of one version is stopped, and another version continues"
     ] as const)
       describe(`${stopped.name}, then ${later.name}`, () => {
         const callers = () => ({ stopped: commandsOf(stopped), later: commandsOf(later), current: false });
-        // A release that finds no record creates one, and sets its TTL last.
+        // Released versions create the record if it's missing, and set its TTL last.
         const own = ({ unlisted }: StoppedCommand) => stopped === current || !unlisted;
         it.each(JOB_COMMANDS.filter(own))("$what (job)", (given) =>
           leavesNothingBroken(f, callers(), given, newJob),

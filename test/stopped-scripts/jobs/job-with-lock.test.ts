@@ -23,7 +23,7 @@ onRealEngine("a script that carries a job's start or end, and is stopped after e
     return client;
   }
 
-  /** Plays the scene with a new job for each point, until the script is no longer stopped. */
+  /** Runs the scenario with a new job at each stop point, until the script completes. */
   async function atEachPoint(script: Script, scene: (job: string, stop: () => void) => Promise<void>) {
     for (let afterCalls = 0; ; afterCalls++) {
       const job = f.name();
@@ -40,7 +40,7 @@ onRealEngine("a script that carries a job's start or end, and is stopped after e
       expect(await f.gateway.command("PTTL", stored), stored).not.toBe(-1);
   }
 
-  /** Starts a delivery whose client dies right after it has sent the script. Returns how often its function ran. */
+  /** Starts a delivery whose client dies right after sending the script. Returns how many times its function ran. */
   async function deliverAndDie(job: string, script: Script, stop: () => void): Promise<number> {
     const { cron, network } = await warmClient();
     const before = f.gateway.faults.lastScript;
@@ -82,7 +82,7 @@ onRealEngine("a script that carries a job's start or end, and is stopped after e
       atEachPoint(script, async (job, stop) => {
         const runs = await deliverAndDie(job, script, stop);
         const [{ cron }, { locks }] = [cronClient(f), f.client()];
-        // The lock is not released before the end is recorded.
+        // The lock isn't released until the outcome is recorded.
         const { held } = await locks.inspect(`cron:${job}`);
         if (runs > 0 && !held) expect(await cron.look(job, occurrence)).toMatchObject({ state: "succeeded" });
         await locks.forceRelease(`cron:${job}`);
@@ -97,7 +97,7 @@ onRealEngine("a script that carries a job's start or end, and is stopped after e
   it.each(ATTEMPTS)("withdraw-job-start: a repetition cancels %s", async (_, attempt) => {
     const work: Promise<unknown>[] = [];
     const { cron, network } = await warmClient((one) => void work.push(one));
-    /** Begins an attempt, and gives up before the reply. */
+    /** Starts an attempt and aborts before the response arrives. */
     async function loseStart(job: string) {
       const giveUp = new AbortController();
       network.fail({ action: "delay-reply", delayMs: 5000, when: BEGIN });

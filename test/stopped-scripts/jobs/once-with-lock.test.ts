@@ -19,7 +19,7 @@ onRealEngine("a script of once that is stopped after each of its commands", (f) 
     return client;
   }
 
-  /** Plays the scene with a new key for each point, until the script is no longer stopped. */
+  /** Runs the scenario with a new key at each stop point, until the script completes. */
   async function atEachPoint(
     script: Script,
     scene: (key: string, stop: () => void) => Promise<void>,
@@ -40,7 +40,7 @@ onRealEngine("a script of once that is stopped after each of its commands", (f) 
       expect(await f.gateway.command("PTTL", stored), stored).not.toBe(-1);
   }
 
-  /** Starts a call whose client dies right after it has sent the script. Returns how often its function ran. */
+  /** Starts a call whose client dies right after sending the script. Returns how many times its function ran. */
   async function callAndDie(key: string, script: Script, stop: () => void): Promise<number> {
     const { once, network } = await warmClient();
     const before = f.gateway.faults.lastScript;
@@ -89,7 +89,7 @@ onRealEngine("a script of once that is stopped after each of its commands", (f) 
   });
 
   describe("forget", () => {
-    /** Plays the scene at each point, on a key that has a result. */
+    /** Runs the scenario at each stop point, on a key with a stored result. */
     function withResult(scene: (key: string, stop: () => void) => Promise<void>) {
       const play = async (key: string, stop: () => void) => {
         const { once } = await warmClient();
@@ -131,7 +131,7 @@ onRealEngine("a script of once that is stopped after each of its commands", (f) 
     const scene = async (key: string, stop: () => void) => {
       const work: Promise<unknown>[] = [];
       const { once, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
-      /** Begins an attempt and loses all replies. */
+      /** Starts an attempt and drops all responses. */
       async function loseStart(of: string) {
         network.fail({ action: "status", afterExecuting: true, times: 4 });
         await expect(once(of, () => expect.unreachable(), { waitMs: 0 })).rejects.toMatchObject({

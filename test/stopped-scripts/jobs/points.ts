@@ -3,9 +3,9 @@ import type { CronCommands, Task } from "../../../packages/sdk/cron/index.ts";
 import type { Fixture } from "../../support/fixture.ts";
 import { beginAsk, finishAsk, OCCURRENCE, type StoppedCommand } from "./asks.ts";
 
-/** The most commands that one script may run, however much data there is. */
+/** The command limit per script, regardless of data size. */
 export const MOST_CALLS = 60;
-/** The fencing token of a lease after all others. */
+/** A fencing token higher than all the others. */
 const LATER = 1000;
 
 export type NewTask = () => Task;
@@ -38,7 +38,7 @@ async function atEachPoint(
   }
 }
 
-/** A repetition has the same effect and reply as a request that was not stopped. */
+/** Checks that a retry has the same effect and response as an uninterrupted request. */
 export async function completes(f: Fixture, commands: CronCommands, given: StoppedCommand, newTask: NewTask) {
   const whole = newTask();
   await given.before?.(commands, whole);
@@ -51,15 +51,15 @@ export async function completes(f: Fixture, commands: CronCommands, given: Stopp
   });
 }
 
-/** The client whose script is stopped, and the one that comes later. */
+/** The client whose script is stopped, and the client that runs next. */
 export interface Callers {
   readonly stopped: CronCommands;
   readonly later: CronCommands;
-  /** Whether both use this version, which alone keeps its promises at each point. */
+  /** Whether both use the current version, the only one whose guarantees hold at every stop point. */
   readonly current: boolean;
 }
 
-/** A finished task is remembered, an unfinished one is run by a later lease, and the history agrees. */
+/** Checks that a finished task stays recorded, an unfinished one runs under a later lease, and the history agrees. */
 export async function leavesNothingBroken(
   f: Fixture,
   { stopped, later, current }: Callers,
@@ -92,7 +92,7 @@ export async function leavesNothingBroken(
     if (!listed) return;
     expect(await successes(), at).toHaveLength(1);
     expect(await runsOf(later, task), at).not.toContain("running");
-    // The state in the history itself, for clients that read nothing else.
+    // Check the raw history too, for clients that read nothing else.
     const lines = Object.values(await storedOf(f, task)).flat();
     expect(
       lines.filter((line) => /^running .*"occurrence":"a"/.test(line)),
@@ -122,7 +122,7 @@ async function expectLifetimes(f: Fixture, task: Task, at: string): Promise<void
     expect(await f.gateway.command("PTTL", key), `${key} ${at}`).toBeGreaterThan(0);
 }
 
-/** Everything that is stored about the task and its job, without times. */
+/** Everything stored about the task and its job, with timestamps masked. */
 async function storedOf(f: Fixture, task: Task): Promise<Record<string, readonly string[]>> {
   const stored: [string, readonly string[]][] = [];
   for (const key of [...(await keysOf(f, task))].sort()) {
@@ -138,7 +138,7 @@ async function storedOf(f: Fixture, task: Task): Promise<Record<string, readonly
 
 const SCHEDULED = String(Date.UTC(2026, 0, 1));
 
-/** Replaces every time by 1, except the scheduled one. */
+/** Replaces every time except the scheduled time with 1. */
 function timeless(value: unknown): unknown {
   const text = JSON.stringify(value)
     .replace(/"retryAfterMs":\d+/, '"retryAfterMs":1')

@@ -11,11 +11,11 @@ const PERMITS = { mutex: 1, pool: 3 };
 
 const runtime = withRuntime();
 
-/** Where the clients run, and what happens to them. */
+/** Where the clients run and which fault is injected. */
 interface Scene {
   fault(namespace: string): Promise<unknown>;
   hold(namespace: string, name: string, permits: number): Promise<Hold>;
-  /** Returns the id of the call whose function has run. */
+  /** Returns the ID of the call whose function ran. */
   once(namespace: string, key: string, id: string): Promise<string>;
 }
 
@@ -37,10 +37,10 @@ const SCENES: Readonly<Record<string, Scene>> = {
   "workerd is killed and restarted under clients that live on": { ...IN_NODE, fault: runtime.killAndRestart },
 };
 
-/** 16 clients, each of which repeats its step until it is stopped. */
+/** Starts 16 clients that each repeat their step until stopped. */
 function startClients(scene: Scene, namespace: string) {
   const holds: Hold[] = [];
-  /** For each key, the ids that its calls have returned. */
+  /** The IDs returned for each key. */
   const results: Set<string>[] = [];
   const errors: unknown[] = [];
   let isRunning = true;
@@ -88,7 +88,7 @@ function startClients(scene: Scene, namespace: string) {
   };
 }
 
-/** The faults are not in the history, so they excuse nothing. */
+/** Faults are omitted from the history, so the checker can't use them to excuse a violation. */
 function violationsIn(holds: readonly Hold[]): string[] {
   const events = holds.flatMap(({ name, permits, fence, askedAt, from, until }, i): HistoryEvent[] => [
     { type: "invoked", at: askedAt, op: `${i}`, client: `${i}`, names: [name], capacity: permits, weight: 1 },
@@ -107,7 +107,7 @@ it.each(Object.entries(SCENES))(
     const locks = createLocks(clientOf(namespace));
     await clients.more();
     for (let round = 0; round < ROUNDS; round++) {
-      // One permit is held through the fault and beyond it, so an object that forgets it admits too many.
+      // Hold one permit across the fault, so an object that loses it admits too many holders.
       const through = () => scene.fault(namespace).then(clients.more);
       const held = await hold(locks, "pool", PERMITS.pool, through);
       expect(held.outcome).toBe("released");
@@ -118,7 +118,7 @@ it.each(Object.entries(SCENES))(
     expect(clients.errors).toEqual([]);
     expect(violationsIn(clients.holds)).toEqual([]);
     expect(clients.holds.filter(({ outcome }) => outcome === "lost")).toEqual([]);
-    // A key that ran again would have given another id to a later call, or gives one now.
+    // If a key ran twice, either this call or an earlier one would return a different ID.
     for (const [step, ids] of clients.results.entries())
       expect([await IN_NODE.once(namespace, `key-${step}`, "again")]).toEqual([...ids]);
   },

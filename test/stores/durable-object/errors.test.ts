@@ -23,7 +23,10 @@ const real = forwardingBinding(runtime, { now: () => START_MS });
 const POST = { method: "POST", headers: { "idempotency-key": "1", authorization: "Bearer ada" } };
 const invalid = (text: string) => ({ code: "invalid-argument", message: expect.stringContaining(text) });
 
-/** Local workerd is never overloaded. So the first stubs reject with these errors, as Cloudflare's do, and stay broken. */
+/**
+ * Local workerd is never overloaded, so the first stubs mimic Cloudflare's: they reject with these errors and stay
+ * broken.
+ */
 function failingAtFirst(...errors: (object | undefined)[]) {
   const counts = { stubs: 0, calls: 0 };
   const get = (id: never): Stub => {
@@ -158,7 +161,7 @@ describe("a used-up allowance of the free plan", () => {
       const failure = call().catch((error: unknown) => error);
       await vi.advanceTimersByTimeAsync(120_000);
       expect(await failure).toMatchObject({ code: "refused", reason: "quota", cause });
-      // The second one would withdraw a start.
+      // A second request may be sent to withdraw the run's start.
       expect(fetch.mock.calls.length).toBeLessThanOrEqual(2);
     }
     expect(work).not.toHaveBeenCalled();

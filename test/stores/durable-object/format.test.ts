@@ -18,9 +18,9 @@ import { objectStore, START_MS, watch } from "./support/object.ts";
 import { withRuntime } from "./support/runtime.ts";
 import type { Fetched } from "./support/wire.ts";
 
-// The fixture is a recording of version 1: calls a millisecond apart with their answers, and the rows that they left.
-// Never change it. If a test of it fails, deployed Workers and objects would too: read the earlier form as well.
-// A command that was added later continues the recording, in files of its own.
+// The fixture is a recording of version 1: calls a millisecond apart, their responses, and the resulting rows. Never
+// change it. If these tests fail, deployed Workers and objects would too, so make the code read the old format as well.
+// Commands added later extend the recording in separate files.
 
 const linesOf = (file: string) =>
   readFileSync(new URL(`fixture/${file}`, import.meta.url), "utf8")
@@ -125,7 +125,7 @@ describe("a newer version", () => {
 
     const refusal = { code: "refused", message: expect.stringContaining("newer version of Holdfast") };
     await expect(locks.inspect("a")).rejects.toMatchObject(refusal);
-    // This command grants the lock before it meets the value.
+    // This command grants the lock before it reads the value.
     const [, request, ...rest] = CALLS.find(({ call }) => call.command === "acquire-and-read").call.args;
     const call = { namespace, command: "acquire-and-read", args: ["key", request, ...rest] };
     expect(await post(namespace, call)).toEqual({ error: refusal });
@@ -164,7 +164,7 @@ describe("what is larger than a row", { timeout: 180_000 }, () => {
     const { locks, sql } = newNamespace();
     const laterParts = () => sql("SELECT id FROM holdfast WHERE id % 1000 > 0");
     await locks.update("key", () => "small");
-    // Just over one row. The split falls into a pair in one of the two.
+    // Just over one row. In one of the two cases, the split falls inside a surrogate pair.
     for (const start of ["", "x"]) {
       const value = start + "😀".repeat(300_000);
       await locks.update("key", () => value);

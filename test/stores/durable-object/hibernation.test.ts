@@ -5,13 +5,13 @@ import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { objectStore, watch } from "./support/object.ts";
 import { withRuntime } from "./support/runtime.ts";
 
-/** workerd lets an object hibernate after 10 seconds, unless a timer, a request or an ordinary socket keeps it. */
+/** workerd hibernates an object after 10 seconds unless a timer, request, or regular socket keeps it awake. */
 const IDLE_MS = 10_500;
 const LONG = { ttlMs: 600_000, waitMs: 600_000 };
 
 const runtime = withRuntime();
 
-/** No event reports hibernation, and each look wakes the object. So it looks only after the whole time, a few times. */
+/** No event reports hibernation and checking wakes the object, so wait the full idle time before each check. */
 async function hibernates(namespace: string): Promise<boolean> {
   const { look } = watch(runtime, namespace);
   const { instances } = await look();
@@ -35,7 +35,7 @@ describe.concurrent("an object hibernates", () => {
   it("while a waiter listens, and wakes that waiter afterwards", async ({ expect }) => {
     const namespace = crypto.randomUUID();
     const held = await createLocks({ store: objectStore(runtime), namespace }).acquire("name", LONG);
-    // Its clock stands, so it does not poll: only a notification can wake it.
+    // This client's clock is frozen, so it doesn't poll. Only a notification can wake it.
     const waiter = createLocks({ store: objectStore(runtime), namespace, clock: manualClock() });
     const waiting = waiter.acquire("name", LONG);
     await watch(runtime, namespace).untilSockets(1);

@@ -14,7 +14,7 @@ const DAY_MS = 86_400_000;
 const runtime = withRuntime();
 let namespaces = 0;
 
-/** A new namespace, whose time passes only from one alarm to the next. */
+/** Creates a namespace whose clock only jumps from alarm to alarm. */
 function newNamespace() {
   const namespace = `idle-${++namespaces}`;
   let time = START_MS;
@@ -22,7 +22,7 @@ function newNamespace() {
   const object = watch(runtime, namespace, { now });
   const options = { store: objectStore(runtime, { now }), namespace, clock: { ...systemClock, wall: now } };
 
-  /** Rings each alarm that is due within `ms`, and returns what is left then. */
+  /** Fires every alarm due within `ms` and returns the remaining state. */
   async function idleFor(ms: number) {
     const end = time + ms;
     for (let rings = 0; rings < 50; rings++) {
@@ -31,7 +31,7 @@ function newNamespace() {
         time = end;
         return { rows, alarmAt };
       }
-      // Alarms may be late. Daily ones would take too long over years.
+      // Alarms can be late. Firing years of daily alarms on time would be too slow.
       time = Math.max(alarmAt, Math.min(time + ms / 8, end));
       await object.ring();
     }
@@ -52,7 +52,7 @@ const EMPTY = { rows: 0, alarmAt: null };
 it("P9 locks leave no row and no alarm, even if their holders and waiters have died", async () => {
   const { object, options, locks, idleFor } = newNamespace();
   await locks.request("released", () => {});
-  // This client's clock stands, so it sends nothing more.
+  // This client's clock is frozen, so it sends no follow-up requests.
   const dead = createLocks({ ...options, clock: manualClock() });
   await dead.acquire("held", { ttlMs: MINUTE_MS, lockDelayMs: MINUTE_MS });
   await dead.acquireAll(["first", "second"]);

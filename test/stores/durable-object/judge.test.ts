@@ -5,7 +5,7 @@ import { withRuntime } from "./support/runtime.ts";
 import { emptySides } from "./support/sides.ts";
 
 const MOVES = 100;
-/** `HOLDFAST_PROPERTY_SEED=7` draws other sequences. */
+/** Set `HOLDFAST_PROPERTY_SEED` (for example, to 7) to generate different sequences. */
 const SEED = Number(process.env.HOLDFAST_PROPERTY_SEED ?? 1);
 
 const runtime = withRuntime();
@@ -16,7 +16,7 @@ describe.each([
 ])("an object $state", ({ evicts, seed }) => {
   it.each(Object.entries(SUBJECTS))(
     `%s: agrees with the memory store in ${MOVES} moves`,
-    // It takes long to find the shortest sequence of a disagreement.
+    // Shrinking a failing sequence is slow.
     { timeout: 600_000 },
     async (_, subject) => {
       const report = await judge(subject, () => emptySides(runtime, evicts), seed, MOVES);

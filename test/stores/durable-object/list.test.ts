@@ -84,7 +84,7 @@ it("an object lists a held lock that stands behind a result of several rows", as
   const options = { store: objectStore(runtime, { now: () => time }), namespace: "large" };
   const locks = createLocks(options);
   await createOnce(options)("key", () => "a".repeat(700_000), { maxResultLength: 1_000_000 });
-  // Without its expired lock, as after any later write. The next lock is added at the end of the record.
+  // Remove the expired lock, as any later write would. The next lock is then appended to the record.
   const { sql } = watch(runtime, "large", { now: () => time });
   const rows = await sql("SELECT id, text FROM holdfast ORDER BY id");
   const record = JSON.parse(rows.map(({ text }) => text).join(""));

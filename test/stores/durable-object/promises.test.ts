@@ -5,13 +5,14 @@ import { createLocks, type LockEvent } from "../../../packages/sdk/core/index.ts
 import { objectStore, PATIENCE, START_MS } from "./support/object.ts";
 import { withRuntime } from "./support/runtime.ts";
 
-// The contract has P1, P3, P6, P7 and P11, `restart.test.ts` has P2, and `idle.test.ts` has P9. P13 is about scripts.
+// The contract suite covers P1, P3, P6, P7, and P11. `restart.test.ts` covers P2, and `idle.test.ts` covers P9. P13
+// only concerns scripts.
 
 const TTL_MS = 60_000;
 
 const runtime = withRuntime();
 
-/** A client on a network with faults, and a rival. They share with their object a clock that only the test moves. */
+/** Creates a client on a faulty network and a competing client. Both share a manual clock with their object. */
 function newScene() {
   const clock = manualClock(START_MS);
   const now = () => clock.wall();

@@ -9,7 +9,7 @@ import { findFaults, HELD_MS, type Received, type Subject, WAITED_MS } from "./m
 
 const DAY_MS = 86_400_000;
 const PLAYED_MS = 150 * MINUTE_MS;
-/** For other histories: HOLDFAST_PROPERTY_SEED=7. */
+/** Set HOLDFAST_PROPERTY_SEED (for example, to 7) to generate different histories. */
 const FIRST_SEED = 100 * Number(process.env.HOLDFAST_PROPERTY_SEED ?? 1);
 const SEEDS = Array.from({ length: 6 }, (_, i) => FIRST_SEED + i);
 const LIMIT = { timeout: 240_000 };
@@ -19,10 +19,10 @@ type Play = (scene: Scene, draw: (label: string) => Random, until: number) => Pr
 onEveryEngine("alerts say what a person would say who saw", (fixture) => {
   async function compare(seed: number, play: Play): Promise<void> {
     const draw = (label: string) => createRandom(seed, label);
-    // Renewals and retries of an earlier seed's killed processes end meanwhile.
+    // Wait out renewals and retries from the previous seed's killed processes.
     await sleep(DAY_MS);
     const scene = await startScene(fixture, {}, { heldMs: HELD_MS, waitedMs: WAITED_MS, losses: false });
-    // At midnight the scheduled job is due, and the times in a fault are those since the start.
+    // Start at midnight so the scheduled job is due and failure messages show elapsed time.
     await sleep(DAY_MS - (Date.now() % DAY_MS));
     const until = Date.now() + PLAYED_MS;
     const [subjects, { received, calm }] = await Promise.all([
@@ -49,7 +49,7 @@ onEveryEngine("alerts say what a person would say who saw", (fixture) => {
   );
 });
 
-/** Lets one or several instances check each minute, over a slow network and with a webhook that fails for a while. */
+/** Runs alert checks every minute on one or more instances, with a slow network and webhook outages. */
 async function monitor(scene: Scene, random: Random, until: number) {
   const received: Received[] = [];
   const calm: number[] = [];

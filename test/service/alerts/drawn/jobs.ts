@@ -8,11 +8,11 @@ const EVERY_MS = 10 * MINUTE_MS;
 const OUTCOMES = ["success", "failure", "crash"] as const;
 type Outcome = (typeof OUTCOMES)[number];
 
-/** Runs a job, and keeps what a person sees of it. */
+/** Runs a job and records what an observer would see. */
 function watchJob(scene: Scene, job: string) {
   const successes: Period[] = [];
   const problems: { from: number; delayMs: number; isEndedBy: (success: Period) => boolean }[] = [];
-  /** The missed times since the latest run. */
+  /** Scheduled runs missed since the latest run. */
   const missed: typeof problems = [];
   const endsAfter = (at: number) => (success: Period) => success.to > at;
   const note = (from: number, delayMs: number, isEndedBy = endsAfter(from)) =>
@@ -23,7 +23,7 @@ function watchJob(scene: Scene, job: string) {
       problems.push(problem);
       missed.push(problem);
     },
-    /** Resolves when the run's lock is free again. `meanwhile` is called while the run has it. */
+    /** Resolves once the run's lock is free. Calls `meanwhile` while the lock is held. */
     async run(
       options: Omit<CronRunOptions, "job">,
       outcome: Outcome,
@@ -32,7 +32,7 @@ function watchJob(scene: Scene, job: string) {
     ): Promise<void> {
       const all = { job, ttlMs: TTL_MS, throwOnFailure: false, ...options };
       const startedAt = Date.now();
-      // A job that is running is not overdue. Unless it had to be reported before, the outcome of this run decides.
+      // A running job isn't overdue. Unless an alert was already due, this run's outcome determines whether one fires.
       for (const problem of missed.splice(0))
         if (problem.from + problem.delayMs > startedAt) problem.delayMs = Infinity;
       if (outcome === "crash") {
@@ -59,7 +59,7 @@ function watchJob(scene: Scene, job: string) {
   };
 }
 
-/** Outcomes come in streaks, so that a job keeps crashing, or is well for long enough to be resolved. */
+/** Generates outcomes in streaks, so a job keeps crashing or stays healthy long enough to resolve its alert. */
 function drawOutcomes(random: Random): () => Outcome {
   let outcome = random.pick(OUTCOMES);
   return () => {
@@ -68,7 +68,7 @@ function drawOutcomes(random: Random): () => Outcome {
   };
 }
 
-/** One run after the other, with retries and skipped deliveries. The job may be always running, and may be removed. */
+/** Simulates sequential runs with retries and skipped deliveries. The job may run nonstop and may be removed. */
 export async function playSerialJob(scene: Scene, job: string, random: Random, until: number) {
   const watched = watchJob(scene, job);
   const nextOutcome = drawOutcomes(random);
@@ -81,7 +81,7 @@ export async function playSerialJob(scene: Scene, job: string, random: Random, u
     const outcome = nextOutcome();
     const isRetry = previous !== "success" && random.chance(0.3);
     if (!isRetry) occurrences++;
-    // A flood pushes the crash out of the history, while the next run lasts longer than its alert may take.
+    // A flood of skipped deliveries pushes the crash out of the history while the next run outlasts the alert deadline.
     const isFlood = previous === "crash" && outcome !== "crash" && floods-- > 0;
     const skips = isFlood ? 205 : random.pick([0, 0, 0, 13]);
     const workMs = (isFlood ? 25 : random.pick([0, 2, 7, 25])) * MINUTE_MS;
@@ -97,7 +97,7 @@ export async function playSerialJob(scene: Scene, job: string, random: Random, u
   return watched.toSubject(removedAt);
 }
 
-/** Runs that overlap, and end in another order than they began. */
+/** Simulates overlapping runs that finish out of order. */
 export async function playOverlappingJob(scene: Scene, job: string, random: Random, until: number) {
   const watched = watchJob(scene, job);
   const nextOutcome = drawOutcomes(random);
@@ -111,7 +111,7 @@ export async function playOverlappingJob(scene: Scene, job: string, random: Rand
   return watched.toSubject();
 }
 
-/** A job whose scheduler stops now and then. It must begin at a scheduled time. */
+/** Simulates a job whose scheduler occasionally stops. Must be called at a scheduled time. */
 export async function playScheduledJob(scene: Scene, job: string, random: Random, until: number) {
   const watched = watchJob(scene, job);
   const nextOutcome = drawOutcomes(random);

@@ -6,10 +6,10 @@ import { DELAY_MS, HELD_MS, type Period, type Subject, WAITED_MS } from "./model
 
 export type Kind = "mutex" | "semaphore" | "readwrite";
 
-/** More than the 8 holders that a record names. */
+/** More than the 8 holders a lock record lists. */
 const PERMITS = 11;
 
-/** Callers that hold the lock briefly or for too long, renew it or let it expire, give up waiting, or die in the queue. */
+/** Simulates callers that hold briefly or too long, renew or let the lease expire, give up, or die in the queue. */
 export async function playLock(scene: Scene, kind: Kind, random: Random, until: number): Promise<Subject[]> {
   const name = kind;
   const holds: Period[] = [];
@@ -37,7 +37,7 @@ export async function playLock(scene: Scene, kind: Kind, random: Random, until: 
     if (way !== "expired") await lease.release();
   }
 
-  /** It never opens its stream. */
+  /** Queues a waiter that never opens its stream. */
   async function addDeadWaiter(id: number): Promise<void> {
     const inQueue = { channel: `wake:${"c".repeat(22)}`, nonce: `nonce-of-${id}`, forMs: 15 * MINUTE_MS };
     const body = { inQueue, attemptId: `attempt-${id}`, owner: `owner-of-${id}`, ttlMs: 1000 };

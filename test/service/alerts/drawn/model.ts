@@ -1,14 +1,14 @@
 import { MINUTE_MS } from "../scene.ts";
 
-// What a person who saw every run, hold and wait expects of alerts, after docs/guides/service/operations.md. It shares no code
-// with the service.
+// Models the alerts expected by an observer of every run, hold, and wait, based on docs/guides/service/operations.md.
+// Shares no code with the service.
 
 export const HELD_MS = 20 * MINUTE_MS;
 export const WAITED_MS = 6 * MINUTE_MS;
 
-/** The page's delays, each with two minutes for the next check and for instances that get in each other's way. */
+/** The documented delays, plus two minutes for the next check and contention between instances. */
 export const DELAY_MS = { failure: 3 * MINUTE_MS, job: 17 * MINUTE_MS, lock: 12 * MINUTE_MS } as const;
-/** For the latency of requests. */
+/** Allows for request latency. */
 const SLACK_MS = 3000;
 
 export interface Period {
@@ -16,24 +16,24 @@ export interface Period {
   readonly to: number;
 }
 
-/** A time in which something was wrong. */
+/** A period when something was wrong. */
 export interface Trouble extends Period {
-  /** From then on, an alert must be open. */
+  /** An alert must be open by this time. */
   readonly reportedBy: number;
-  /** From then on, it keeps an earlier alert open. Default `from`. */
+  /** When this problem starts keeping an earlier alert open. Default: `from`. */
   readonly keepsOpenFrom?: number;
 }
 
-/** A job, or the holds or the waits of a lock. */
+/** What an alert is about: a job, a lock's holds, or a lock's waits. */
 export interface Subject {
   readonly name: string;
   readonly troubles: readonly Trouble[];
-  /** How long the service may take to read it again. */
+  /** How long the service may take to recheck this subject. */
   readonly delayMs: number;
   readonly removedAt?: number | undefined;
 }
 
-/** An alert, or its end, that the webhook has accepted. */
+/** An alert or resolution accepted by the webhook. */
 export interface Received {
   readonly at: number;
   readonly subject: string;
@@ -42,7 +42,7 @@ export interface Received {
   readonly isEnd: boolean;
 }
 
-/** Returns how the messages differ from what is expected. `calm`: times at which the webhook has worked for a while. */
+/** Compares messages with the model. `calm` lists times when the webhook had been healthy for a while. */
 export function findFaults(subject: Subject, all: readonly Received[], calm: readonly number[]): string[] {
   const received = all.filter((message) => message.subject === subject.name);
   const faults = [
@@ -65,7 +65,7 @@ function judgeMessage(subject: Subject, { at, id, text, isEnd }: Received, earli
   }
   if (previous?.isEnd !== false || previous.id !== id) return "ended, but not open";
   if (!text.startsWith("Resolved")) return at < removedAt && "no longer watched, but not removed";
-  // The reading behind it is recent, and later than the beginning of what was reported.
+  // A resolution must be based on a recent reading, taken after the reported problem began.
   const since =
     Math.max(at - delayMs, Math.min(...findCause(previous.at).map(({ from }) => from))) + 2 * SLACK_MS;
   const isWell = (moment: number) =>

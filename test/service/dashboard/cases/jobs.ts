@@ -5,7 +5,7 @@ import { type Scene, SOON, test } from "../scene.ts";
 const HOUR = 3_600_000;
 const HOSTILE = "<img src=x onerror=alert(5)>\u202egnp\n    at nightly (job.ts:1:2)";
 
-// Jobs of `holdfast/cron`, which use the same database as the service.
+// Tests `holdfast/cron` jobs that share the service's database.
 
 test("jobs are listed with their outcomes, and each with its runs", async ({ scene, visit, page }) => {
   await untilWithinOneHour(45_000);
@@ -18,7 +18,7 @@ test("jobs are listed with their outcomes, and each with its runs", async ({ sce
   await row("jobs:nightly").getByRole("img", { name: "succeeded, failed, succeeded, skipped" }).waitFor();
   await row("jobs:nightly").getByText("Europe/Berlin").last().waitFor();
   await row("jobs:slow").getByText("running", { exact: true }).waitFor();
-  // Its scheduler has delivered it, so it is not called overdue.
+  // The scheduler delivered this job, so it isn't marked overdue.
   await row("jobs:late").getByText("failed", { exact: true }).waitFor();
   await row("jobs:late").getByText("Error: no report; caused by Error: its database is gone").waitFor();
   expect(await page.getByText("Overdue").count()).toBe(0);
@@ -78,8 +78,12 @@ test("jobs are listed with their outcomes, and each with its runs", async ({ sce
   await page.getByText("This job has no history.").waitFor();
 });
 
-/** A job that succeeded, failed once and was delivered twice; one that runs; one that failed long ago; one with a
- * hostile name. @returns What ends the one that runs. */
+/**
+ * Creates four jobs: one with successes, a failure, and a duplicate delivery; one still running; one that failed long
+ * ago; and one with a hostile name.
+ *
+ * @returns A function that finishes the running job.
+ */
 async function history(scene: Scene): Promise<() => Promise<void>> {
   const here = scene.cron("first-host");
   const there = scene.cron("second-host");
@@ -95,7 +99,7 @@ async function history(scene: Scene): Promise<() => Promise<void>> {
   const skipped = await there.run(again, () => "never");
   expect(skipped).toMatchObject({ outcome: "skipped", why: "succeeded" });
 
-  // A job is due only from the time of its schedule in which it was first seen, so that time must be long past.
+  // A job isn't due before the scheduled time when it was first seen, so use a time long ago.
   const longAgo = new Date(Date.UTC(new Date().getUTCFullYear(), new Date().getUTCMonth() - 3, 1));
   const late = { job: "jobs:late", schedule: `0 0 1 ${longAgo.getUTCMonth() + 1} *`, throwOnFailure: false };
   await here.run({ ...late, occurrence: longAgo }, () => {

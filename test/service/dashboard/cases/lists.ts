@@ -42,7 +42,7 @@ test("a tab that is not used slows down and says so, until it is used again", as
 
   const before = visit.requests.length;
   for (let minute = 0; minute < 30; minute++) await page.clock.fastForward(60_000);
-  // The list and what is stuck, each at most five times.
+  // At most five requests each for the lock list and the stuck items.
   expect(visit.requests.length - before).toBeLessThanOrEqual(10);
 
   const slowed = looks();
@@ -78,10 +78,10 @@ test("only the visible rows of 5,000 locks are loaded", async ({ scene, visit, p
   await rows.first().waitFor();
   await page.getByText("Live", { exact: true }).waitFor();
   const first = await rows.allTextContents();
-  // Pages of the service have about as many rows as requested.
+  // The service returns roughly the requested number of rows per page.
   expect(first.length).toBeLessThanOrEqual(2 * AT_ONCE);
 
-  // During half a minute, there is one request every 10 s.
+  // Expect one request every 10 seconds.
   const before = looks();
   await page.clock.runFor(30_000);
   await expect.poll(looks, SOON).toBeGreaterThan(before);

@@ -4,7 +4,7 @@ import { SOON, test } from "../scene.ts";
 
 const WIDTHS = [1440, 1024, 390];
 
-// What the person on call sees and does.
+// What an on-call engineer sees and does.
 
 test.for(WIDTHS)("at %i px, the first screens say what is wrong", async (width, { visit, page }) => {
   await page.setViewportSize({ width, height: 900 });
@@ -12,7 +12,7 @@ test.for(WIDTHS)("at %i px, the first screens say what is wrong", async (width, 
   await showNight(page);
   await visit.signIn();
 
-  // All links of the navigation are in the window.
+  // All navigation links fit in the viewport.
   const links = page.getByRole("navigation", { name: "Main" }).getByRole("link");
   for (const link of await links.all()) {
     const box = await link.boundingBox();
@@ -37,10 +37,11 @@ test.for(WIDTHS)("at %i px, the first screens say what is wrong", async (width, 
   await page.getByRole("heading", { name: "Queue" }).waitFor();
   expect(await top("Timeline")).toBeLessThan(await top("Queue"));
   expect(await page.locator(".waiters > li").count()).toBe(5);
-  // Waiters that have died neither count nor hide the others.
+  // Dead waiters aren't counted and don't hide live ones.
   await page.getByText("186 waiters, and 60 gone").waitFor();
   expect(await page.locator(".waiters .queue").allTextContents()).toEqual(["61", "62", "63", "64", "65"]);
-  // Hundreds of waiters are one row, so the latest holds are visible, with the date since they were yesterday.
+  // Hundreds of waiters collapse into one row, so the latest holds stay visible. They're from yesterday, so they
+  // include the date.
   const events = page.locator(".events tbody tr");
   expect(await events.nth(0).textContent()).toContain("246 queued");
   expect(await events.nth(1).textContent()).toContain("acquired");
@@ -49,7 +50,7 @@ test.for(WIDTHS)("at %i px, the first screens say what is wrong", async (width, 
     .locator(".events time")
     .evaluateAll((all) => all.map((time) => time.getAttribute("datetime")));
   expect(times).toEqual([...times].sort().reverse());
-  // The holder is alive, which is visible at once.
+  // It's immediately clear that the holder is alive.
   await page
     .locator(".people")
     .getByText(/^renewed \d+ s ago$/)
@@ -63,7 +64,7 @@ test.for(WIDTHS)("at %i px, the first screens say what is wrong", async (width, 
   expect(await job("report").getByText("succeeded", { exact: true }).count()).toBe(0);
   expect(await job("import").textContent()).toMatch(/abandoned.*a run was cut off/);
   await visit.look(`night-jobs-${width}`);
-  // The night without deliveries is not empty.
+  // The calendar shows the night's missed runs instead of a gap.
   await visit.goto("#/jobs/report");
   const slots = page.getByRole("group", { name: /^Runs by hours/ });
   await slots

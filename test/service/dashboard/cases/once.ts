@@ -3,7 +3,7 @@ import { idempotent, onceKeyOfRequest } from "../../../../packages/sdk/http/inde
 import { createOnce } from "../../../../packages/sdk/once/index.ts";
 import { SOON, test } from "../scene.ts";
 
-// Why a webhook or a request was skipped, and letting it run again.
+// Finding out why a webhook or request was skipped, and allowing it to run again.
 
 test("a key of once is found, shows its result as text on request, and is forgotten", async ({
   scene,

@@ -5,14 +5,14 @@ import { expect } from "vitest";
 import { serve } from "../../../support/serve.ts";
 import { test } from "../scene.ts";
 
-// Where people put the dashboard: behind proxies, and in browsers that translate pages.
+// Tests the dashboard behind proxies and in browsers that translate pages.
 
 test("it works below a path of a reverse proxy, untranslated", async ({ scene, visit, page }) => {
   await using site = await proxy(scene.url, (url) =>
     url.startsWith("/ops/locks/") ? url.slice("/ops/locks".length) : undefined,
   );
   await scene.acquire("below-a-path");
-  // Browsers that translate a page would change names, and freeze times.
+  // Browser translation would alter names and freeze displayed times.
   const translates = () => page.evaluate(() => document.documentElement.translate);
   await visit.signIn({ at: `${site.url}/ops/locks/` });
   expect(await translates()).toBe(false);
@@ -60,14 +60,14 @@ test("a page reloaded during an outage keeps the key and continues", async ({ sc
   await page.getByRole("heading", { name: "Locks" }).waitFor();
 });
 
-/** A reverse proxy. `pathOf` returns the path at the service, `sign-on` to redirect to another page, or nothing. */
+/** A reverse proxy. `pathOf` returns the upstream path, `sign-on` for a redirect, or undefined for a 404. */
 function proxy(target: string, pathOf: (url: string, cookie: string) => string | undefined) {
   const app = new Hono().all("*", (c) => {
     const { pathname, search } = new URL(c.req.url);
     const path = pathOf(pathname + search, c.req.header("cookie") ?? "");
     if (path === undefined) return c.html("<h1>404</h1>", 404);
     if (path === "sign-on") return c.redirect("/oauth2/sign_in");
-    // The end of the request's own signal would be printed as an error.
+    // Drop the request's signal, because an abort would be logged as an error.
     return forward(target + path, { raw: c.req.raw, signal: null });
   });
   return serve(getRequestListener(app.fetch));

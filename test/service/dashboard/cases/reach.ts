@@ -56,12 +56,12 @@ test("all views fit into small and large windows, and satisfy axe", async ({ sce
   await scene.acquire("look:1", { metadata: { host: "worker-1", job: 42 } });
   const waiting = scene.beside().acquire("look:1", { waitMs: 60_000, metadata: "next" });
   waiting.catch(() => {});
-  // Colours in transition would be checked halfway.
+  // Otherwise, colors would be checked mid-transition.
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("/");
   await visit.lookAtSizes("sign-in");
   await visit.signIn();
-  // Nothing is animated for users who prefer that.
+  // Reduced motion disables all animations.
   const mark = page.locator(".live[data-tone=good] .mark");
   expect(await mark.evaluate((element) => getComputedStyle(element).animationName)).toBe("none");
   const button = page.getByRole("button").first();

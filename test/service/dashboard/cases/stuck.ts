@@ -19,7 +19,7 @@ test("order and filters are in the URL", async ({ scene, visit, page }) => {
   await expect.poll(names, SOON).toEqual(["order:a", "order:b"]);
   expect(await page.getByLabel("Name begins with").inputValue()).toBe("order:");
   await page.locator("th[aria-sort=descending]").filter({ hasText: "For" }).waitFor();
-  // The link in the header leads to all locks, so the fields must say that, too.
+  // The header link shows all locks, so it must also clear the filters.
   await page.getByRole("link", { name: "Locks", exact: true }).click();
   await page.getByRole("link", { name: "order:pool" }).first().waitFor();
   expect(await page.getByLabel("Name begins with").inputValue()).toBe("");

@@ -124,7 +124,7 @@ test("the overview counts grants", async ({ visit, page }) => {
   await page.getByText("As a table").first().click();
   expect(await page.locator(".plot").first().getByRole("row").count()).toBeGreaterThan(1);
 
-  // The choice stays when another tenant is shown.
+  // The selected period persists across tenants.
   await page.getByRole("button", { name: "6 h" }).click();
   await page.getByRole("button", { name: "Operator" }).click();
   await page.getByRole("textbox", { name: "Tenant" }).fill("nobody");
