@@ -6,7 +6,7 @@ import { build, createServer } from "vitepress";
 import { PAGES, ROOT, SITE } from "./pages/folders.ts";
 import { writeManual } from "./pages/manual.ts";
 
-// `npm run docs` serves the site, and shows each change of a page. `npm run docs -- build` writes it to `site/dist`.
+// `npm run docs` serves the site with live reload. `npm run docs -- build` writes it to `site/dist`.
 
 const USAGE = `Run \`npm run docs\` or \`npm run docs -- --port 4000\` to serve the site,
 or \`npm run docs -- build\` to write it to site/dist.`;
@@ -38,7 +38,7 @@ function readArguments(): { command: string; port?: number } {
 }
 
 async function serve(): Promise<void> {
-  // If the port that was asked for is in use, Vite would take the next one.
+  // Without `strictPort`, Vite uses the next port if the requested one is busy.
   const server = await createServer(SITE, port === undefined ? {} : { port, strictPort: true });
   await server.listen();
   server.printUrls();
@@ -46,7 +46,7 @@ async function serve(): Promise<void> {
     try {
       writeManual();
     } catch (error) {
-      // A page that is being written may have a dead link for a while.
+      // A page being edited may temporarily have a dead link.
       console.error((error as Error).message);
     }
   });

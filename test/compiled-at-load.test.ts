@@ -2,7 +2,7 @@ import { rolldown } from "rolldown";
 import { expect, it } from "vitest";
 import { compiledAtLoad } from "../scripts/package/compiled-at-load.ts";
 
-/** Each form of a function, with what a careless rewrite would change: hoisting, `this`, `super` and names. */
+/** Covers every function form and what a rewrite could break: hoisting, `this`, `super`, and names. */
 const SOURCE = `
 export async function run(): Promise<unknown[]> {
   const early = later(1);

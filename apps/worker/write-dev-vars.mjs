@@ -1,4 +1,4 @@
-// Runs before `pnpm dev`. Git ignores .dev.vars, so a clone of this repository has none.
+// Runs before `pnpm dev` to create .dev.vars, which Git ignores.
 import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 

@@ -8,13 +8,13 @@ import { API, PAGES, ROOT } from "../pages/folders.ts";
 import { readSidebar, withOwnReference } from "../pages/sidebar.ts";
 import { defineSearchTerms } from "./theme/search-terms.ts";
 
-// The workflow `site` sets both variables. Without them the site is at the root of its host, and links no repository.
+// The `site` workflow sets both variables. By default, the site is served from `/` with no repository link.
 const base = `${env.SITE_PATH ?? ""}/`.replace(/\/+$/, "/");
 const repository = env.SITE_REPOSITORY;
 const sidebar = readSidebar();
 defineSearchTerms();
 
-/** Pages that a newcomer who searches should not find first. */
+/** Pages that newcomers shouldn't find first when searching. */
 const RARELY_NEEDED = [
   "source/",
   "maintainers/",
@@ -28,12 +28,12 @@ export default defineConfig({
   srcDir: PAGES,
   outDir: "dist",
   cacheDir: "node_modules/.cache/vitepress",
-  // Otherwise each page repeats the sidebar and the list of all pages.
+  // Avoids embedding the sidebar and page list in every page.
   metaChunk: true,
   head: [["link", { rel: "icon", href: `${base}icon.svg` }]],
   markdown: {
     languageAlias: { mjs: "js", cron: "shellscript" },
-    // The pages link the anchors that GitHub makes.
+    // Pages link to GitHub-style anchors.
     anchor: {
       slugify: (text) =>
         text
@@ -66,7 +66,7 @@ export default defineConfig({
             : markdown.render(source, page),
         miniSearch: {
           options: { processTerm: (word) => globalThis.toSearchTerm(word) },
-          // The reference repeats a word many times, and would come before the guide that explains it.
+          // The API reference repeats terms so often that it would outrank the guides.
           searchOptions: { boostDocument: (id) => (id.includes("/reference/api/") ? 0.3 : 1) },
         },
       },
@@ -76,7 +76,7 @@ export default defineConfig({
     plugins: [
       llms({ injectLLMHint: false, sidebar: sidebar.map(flattened), ignoreFilesPerOutput: outOfTheWay() }),
     ],
-    // The lock on the front page runs the sources.
+    // The front page demo runs the library from source.
     resolve: {
       alias: Object.entries(ENTRIES).map(([subpath, source]) => ({
         find: new RegExp(`^holdfast${subpath.slice(1)}$`),
@@ -86,12 +86,12 @@ export default defineConfig({
     esbuild: { target: "es2022" },
     server: { fs: { allow: [ROOT] } },
     optimizeDeps: { include: ["mermaid"] },
-    // Mermaid and the search index are large, and are loaded only when they are needed.
+    // Mermaid and the search index are large, but load on demand.
     build: { target: "es2022", chunkSizeWarningLimit: 3000 },
   },
 });
 
-/** In `llms.txt`, the links of nested sections would lack the site's path. */
+/** In `llms.txt`, links in nested sections would lack the site's base path. */
 function flattened(section: DefaultTheme.SidebarItem): DefaultTheme.SidebarItem {
   const pagesOf = ({ items = [], ...item }: DefaultTheme.SidebarItem): DefaultTheme.SidebarItem[] => [
     ...(item.link ? [item] : []),
@@ -100,13 +100,13 @@ function flattened(section: DefaultTheme.SidebarItem): DefaultTheme.SidebarItem 
   return { ...section, items: pagesOf(section) };
 }
 
-/** The pages that `llms.txt` and `llms-full.txt` leave out. */
+/** Pages excluded from `llms.txt` and `llms-full.txt`. */
 function outOfTheWay() {
   const rare = RARELY_NEEDED.flatMap((path) => [`${path}*`, `${path.replace(/\/$/, "")}/**`]);
   return { llmsFullTxt: rare, llmsTxt: rare };
 }
 
-/** Hands each block of Mermaid to the component that draws it. */
+/** Renders Mermaid blocks with the `MermaidDiagram` component. */
 function diagrams({ renderer: { rules } }: MarkdownRenderer): void {
   const { fence } = rules;
   rules.fence = (tokens, index, ...rest) => {
@@ -117,7 +117,7 @@ function diagrams({ renderer: { rules } }: MarkdownRenderer): void {
   };
 }
 
-/** Vue would evaluate `{{ … }}` in code within a sentence. */
+/** Stops Vue from evaluating `{{ … }}` in inline code. */
 function literalCode({ renderer: { rules }, utils }: MarkdownRenderer): void {
   rules.code_inline = (tokens, index) =>
     `<code v-pre>${utils.escapeHtml(tokens[index]?.content ?? "")}</code>`;

@@ -5,13 +5,13 @@ import { fileURLToPath } from "node:url";
 export const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 export const SITE = join(ROOT, "site");
 
-/** What VitePress reads: the manual with the links that the site needs. */
+/** VitePress's input: the manual with links rewritten for the site. */
 export const PAGES = join(SITE, ".pages");
 
-/** The reference's folder in `PAGES`. */
+/** The API reference folder in `PAGES`. */
 export const API = "reference/api";
 
-/** Writes a file in `PAGES`. One that has not changed is left alone, since the server would load it again. */
+/** Writes a file in `PAGES`, skipping unchanged files to avoid dev server reloads. */
 export function writePage(path: string, content: string | Buffer): void {
   const file = join(PAGES, path);
   if (existsSync(file) && readFileSync(file).equals(Buffer.from(content))) return;
@@ -19,13 +19,13 @@ export function writePage(path: string, content: string | Buffer): void {
   writeFileSync(file, content);
 }
 
-/** The page of a file of the repository. The manual keeps its folders; other files are shown below `source`. */
+/** Maps a repository file to its page. The manual keeps its folders; other files go under `source`. */
 export function pageOf(file: string): string {
   if (file === "README.md") return "index.md";
   if (file === "docs/README.md") return "contents.md";
-  // Not `index.md`: the plugin for llms.txt would move that out of its folder, and break its links.
+  // The llms.txt plugin would move an `index.md` out of its folder, breaking its links.
   if (/^docs\/.*\.md$/.test(file)) return file.slice("docs/".length).replace(/README\.md$/, "overview.md");
   if (/^[^/]*\.md$/.test(file)) return file.toLowerCase();
-  // VitePress takes brackets in a path for parameters, and a link with an extension for a download.
+  // VitePress treats brackets in paths as parameters, and links with extensions as downloads.
   return `source/${file.replace(/[^\w/-]+/g, "-")}.md`;
 }

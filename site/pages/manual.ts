@@ -2,24 +2,24 @@ import { existsSync, globSync, readFileSync, statSync } from "node:fs";
 import { join, posix, sep } from "node:path";
 import { pageOf, ROOT, SITE, writePage } from "./folders.ts";
 
-// The pages are written for GitHub and for the package, where a link leads to a file. The site has no other files, so
-// whatever a page links becomes a page too.
+// The manual is written for GitHub and the package, where links point to files. The site only has pages, so every
+// linked file becomes a page too.
 
 const IMAGE = /\.(png|svg|jpe?g|gif|webp)$/;
-/** Code, which stays as it is, or a relative link with its text, path and anchor. */
+/** Matches code (left unchanged) or a relative link's text, path, and anchor. */
 const CODE_OR_LINK =
   /^ *(`{3,})[\s\S]*?^ *\1$|`[^`\n]*`|\[((?:`[^`]*`|[^\]`])*)\]\((?!\w+:)([^)\s#]+)(#[^)\s]+)?\)/gm;
-/** Comments that hand the code below them to the tests. */
+/** HTML comments that mark code blocks for testing. */
 const TEST_MARK = /^<!-- (?:id:|test|app:|file:).*-->\n/gm;
 
-/** The Markdown files of the manual, relative to the repository. */
+/** The manual's Markdown files, relative to the repository root. */
 export function manualFiles(): string[] {
   return globSync("docs/**/*.md", { cwd: ROOT }).map((file) => file.replaceAll(sep, "/"));
 }
 
-/** @throws Error for a link to a file that does not exist. */
+/** @throws Error if a linked file doesn't exist. */
 export function writeManual(): void {
-  // The loop also visits what is added on the way.
+  // The loop also visits files added during iteration.
   const files = new Set([...manualFiles(), "CHANGELOG.md"]);
   for (const file of files) {
     const text = readFileSync(join(ROOT, file), "utf8");
@@ -39,7 +39,7 @@ export function writeManual(): void {
     return linked.replace(TEST_MARK, "");
   }
 
-  /** Returns where a link leads on the site, or `undefined` for a folder. */
+  /** Returns a link's site path, or `undefined` for a folder. */
   function destination(file: string, target: string): string | undefined {
     const path = join(ROOT, target);
     if (!existsSync(path)) throw new Error(`${file} links ${target}, which does not exist.`);

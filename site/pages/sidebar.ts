@@ -8,18 +8,18 @@ type Item = DefaultTheme.SidebarItem;
 
 const CONTENTS = "docs/README.md";
 const REFERENCE = "docs/reference/README.md";
-/** A heading, or an item of a list: its indentation, and a link or plain text. */
+/** Matches a heading, or a list item's indentation and link or text. */
 const LINE = /^## (?<heading>.+)|^(?<indent> *)- (?:\[(?<label>.+?)\]\((?<path>.+?)\)|(?<group>.+))/gm;
 
 /**
- * Returns the headings and lists of `docs/README.md` as the sidebar.
+ * Builds the sidebar from the headings and lists in `docs/README.md`.
  *
- * @throws Error if a page of the manual is not in those lists.
+ * @throws Error if a manual page isn't listed there.
  */
 export function readSidebar(): Item[] {
   const sidebar: Item[] = [];
   const unlisted = new Set(manualFiles().filter((file) => file !== CONTENTS));
-  /** The latest item of each depth. */
+  /** The latest item at each depth. */
   const parents: Item[] = [{ items: sidebar }];
   for (const { groups = {} } of readFileSync(join(ROOT, CONTENTS), "utf8").matchAll(LINE)) {
     const { heading, indent = "", label, path, group } = groups;
@@ -45,14 +45,14 @@ export function readSidebar(): Item[] {
   return sidebar;
 }
 
-/** Gives the pages of the reference a sidebar without the guides. Their next page then is one of the reference too. */
+/** Gives the reference a sidebar without the guides, so "next page" links stay within the reference. */
 export function withOwnReference(sidebar: Item[]): DefaultTheme.SidebarMulti {
   const link = `/${pageOf(REFERENCE)}`;
   const reference = sidebar.filter(({ items = [] }) => items.some((item) => item.link === link));
   return { [`${posix.dirname(link)}/`]: reference, "/": sidebar };
 }
 
-/** The pages that the reference's own page lists. Those below its heading "Advanced" are folded away. */
+/** The pages listed in the reference index. Those under "Advanced" are collapsed. */
 function generatedPages(unlisted: Set<string>): Item[] {
   const [usual = [], advanced = []] = readFileSync(join(ROOT, REFERENCE), "utf8")
     .split(/^## Advanced$/m)

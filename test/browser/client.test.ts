@@ -6,15 +6,15 @@ import { startChromium } from "../support/chromium.ts";
 import type { Tab } from "./pages/tab.ts";
 import { type Site, startSite } from "./site.ts";
 
-// holdfast/client in Chromium: pages and lock service have different origins.
+// Tests holdfast/client in Chromium against a cross-origin lock service.
 
 declare const tab: Tab;
 
-/** About a second on an idle machine. */
+/** Takes about a second on an idle machine. */
 const SOON_MS = 5000;
 const PATIENCE = { timeout: 20_000, interval: 20 };
 
-// `npm test` installs Chromium, or reports that it cannot. With CI, a missing Chromium is a failure.
+// `npm test` tries to install Chromium. In CI, a missing browser is a failure.
 describe.skipIf(chromiumPath() === null && !process.env.CI)(
   "the client in a browser",
   { timeout: 90_000 },
@@ -104,7 +104,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       const queue = `${name}-queue`;
       const held = await service.beside.acquire(queue, { ttlMs: 60_000 });
       await take(page, name);
-      // Chromium does not keep a page that is left in the few milliseconds in which it asks for the slot of its stream.
+      // Chromium won't cache a page that navigates away during the few milliseconds spent requesting a stream slot.
       const listening = page.waitForResponse((response) => response.url().endsWith("/v1/wake-ups"));
       await want(page, queue);
       await listening;
@@ -201,7 +201,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
         await page.click("#other");
         await shows(page, `${name}-other held`);
         await until(name, { held: false });
-        // A handler that began under the former name.
+        // Calls a handler created before the lock name changed.
         await page.click("#first");
         await page.click("#release");
         await shows(page, `${name}-other idle`);

@@ -5,8 +5,8 @@ import { startNetwork } from "./one-editor/network.ts";
 import type { EveryBrowserPage } from "./pages/every-browser.ts";
 import { type Site, startSite } from "./site.ts";
 
-// The same short set in Chromium, Firefox and WebKit. The pages and the lock service have different origins. Leases last
-// ten minutes, so a lock that becomes free was released, however slow the machine is.
+// Smoke tests for Chromium, Firefox, and WebKit against a cross-origin lock service. Leases last ten minutes, so even
+// on a slow machine, only a release can free a lock.
 
 declare const page: EveryBrowserPage;
 
@@ -26,7 +26,10 @@ const shows = (tab: AnyTab, name: string, state: string) =>
 const until = (name: string, expected: { held?: boolean; waiting?: number }) =>
   vi.waitFor(async () => expect(await service.beside.inspect(name)).toMatchObject(expected), PATIENCE);
 
-/** Gives a tab leases of both its clients, a Web Lock and a place in a queue. Returns a wait for the end of all of them. */
+/**
+ * Gives a tab leases from both clients, a Web Lock, and a queue entry. The returned function waits until they're all
+ * gone.
+ */
 async function takeOneOfEach(tab: AnyTab): Promise<() => Promise<void>> {
   const held = [service.name(), service.name(), service.name(), service.name()] as const;
   const { name: queue } = await service.beside.acquire(service.name(), { ttlMs: 600_000 });
@@ -47,7 +50,7 @@ async function takeOneOfEach(tab: AnyTab): Promise<() => Promise<void>> {
   };
 }
 
-// With CI, a missing browser is a failure.
+// In CI, a missing browser is a failure.
 for (const { name: browserName, isInstalled, start } of BROWSERS)
   describe.skipIf(!isInstalled && !process.env.CI)(
     `the client in ${browserName}`,

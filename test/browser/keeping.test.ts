@@ -5,7 +5,7 @@ import { freeze, visibilityOf } from "../support/real-browsers.ts";
 import { PATIENCE, useLab } from "./lab.ts";
 import type { Lab } from "./pages/lab.ts";
 
-// A page keeps what it holds: with the hook, with keepInPage and as a Web Lock alike.
+// Tests that a page keeps locks held through `useLock`, `keepInPage`, and Web Locks.
 
 declare const lab: Lab;
 
@@ -22,7 +22,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("a page's leases", {
   }
   const stateOf = (page: Page) => page.evaluate(() => ({ shown: lab.shown(), lost: lab.lost }));
 
-  /** Waits until the server has renewed the leases beyond a whole TTL from now. */
+  /** Waits until the leases have been renewed more than one TTL from now. */
   async function outlastTtl(names: readonly string[]): Promise<void> {
     const expiredAt = Date.now() + TTL_MS;
     for (const name of names)
@@ -33,7 +33,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("a page's leases", {
   }
 
   it("are kept in a hidden tab whose timers run once a minute, also if its policy forbids workers", async () => {
-    // Chromium slows the fifth timer of a chain. A shorter lease would be renewed before that, which begins a new chain.
+    // Chromium throttles the fifth chained timer. A shorter lease would renew before then, restarting the chain.
     const ttlMs = 24_000;
     const tabs = [];
     for (const query of [{}, { noWorkers: "1" }]) {
@@ -59,7 +59,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("a page's leases", {
       const page = await scene.open();
       const names = await keepAll(page);
       const asked = new Promise<Dialog>((resolve) => page.once("dialog", resolve));
-      // Browsers ask before leaving only if the user has touched the page.
+      // Browsers only prompt before unloading after a user interaction.
       await page.click("#root");
       await page.evaluate((type) => {
         addEventListener("beforeunload", (event) => event.preventDefault());

@@ -10,7 +10,7 @@ declare const lab: Lab;
 
 export const PATIENCE = { timeout: 30_000, interval: 50 };
 
-/** Chromium with `pages/lab.ts`, and a lock service on another origin, for the tests of one file. */
+/** Starts Chromium with `pages/lab.ts` and a cross-origin lock service for one test file. */
 export function useLab() {
   const stack = new AsyncDisposableStack();
   let site: Site;
@@ -34,7 +34,7 @@ export function useLab() {
     get service() {
       return service;
     },
-    /** Opens a tab, which hides the earlier ones, or a window, which does not. */
+    /** Opens a tab, which hides earlier tabs, or a window, which doesn't. */
     async open(query: Record<string, string> = {}, type: "tab" | "window" = "tab"): Promise<Page> {
       const page = await context.newPage({ type });
       await page.goto(`${site.url}/lab.html?${new URLSearchParams({ service: service.url, ...query })}`);

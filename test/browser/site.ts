@@ -7,11 +7,11 @@ import { type Serving, serve } from "../support/serve.ts";
 const PAGES = ["tab", "worker", "react", "lab", "every-browser"];
 
 export interface Site extends Serving {
-  /** The latest report of each page. */
+  /** Each page's latest report. */
   readonly reported: Record<string, string>;
 }
 
-/** Serves the pages of `pages/`, bundled like an application. */
+/** Serves `pages/`, bundled like an application. */
 export async function startSite(): Promise<Site> {
   const files = new Map<string, string>();
   for (const page of PAGES) {

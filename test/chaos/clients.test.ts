@@ -6,16 +6,16 @@ import { startScene } from "./support/scene.ts";
 
 const PATIENCE = { timeout: 15_000, interval: 20 };
 const WAIT_MS = 60_000;
-/** Long enough for a live waiter to confirm its grant on a busy machine. */
+/** Lets a live waiter confirm its reservation on a busy machine. */
 const CLAIM_MS = 1000;
-/** How late a poll may be there. */
+/** Maximum poll delay on a busy machine. */
 const LATE_MS = 2000;
 
 function untilWaiting(locks: Locks, name: string, count: number): Promise<void> {
   return vi.waitFor(async () => expect((await locks.inspect(name)).waiting).toBe(count), PATIENCE);
 }
 
-/** A fencing token is the server's time of its grant, in microseconds. */
+/** Fencing tokens are acquisition timestamps in microseconds, by the server's clock. */
 function msBetween(earlier: number, later: number): number {
   return (later - earlier) / 1000;
 }
@@ -29,7 +29,7 @@ describe.skipIf(!realRedis())("a client process is frozen (SIGSTOP)", () => {
 
     const next = await scene.client().locks.acquire("frozen", { waitMs: WAIT_MS });
     await createGuard({ store: scene.store() }).set("data", "next", { fence: next.fence });
-    // It finds these requests when it resumes.
+    // The frozen process handles these requests after resuming.
     const [look, write] = [sleeper.ask("look"), sleeper.ask("write", "data", "late")];
     sleeper.thaw();
 

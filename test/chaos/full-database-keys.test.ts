@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { startScene } from "../service/alerts/scene.ts";
 import { onRealEngine } from "../support/fixture.ts";
 
-// The engine of virtual time accepts transactions when it is full, unlike redis-server.
+// Unlike redis-server, the virtual-time engine accepts transactions when full.
 onRealEngine("the lock service with a full database", (fixture) => {
   it("revokes an API key", async () => {
     const scene = await startScene(fixture);

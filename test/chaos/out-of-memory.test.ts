@@ -6,7 +6,7 @@ import { type Scene, startScene } from "./support/scene.ts";
 const PATIENCE = { timeout: 15_000, interval: 20 };
 const OUT_OF_MEMORY = { code: "refused", message: expect.stringContaining("out of memory") };
 
-/** Lowers the server's limit below what it uses, so that it refuses writes. Returns a function that lifts the limit. */
+/** Lowers `maxmemory` so the server rejects writes. Returns a function that removes the limit. */
 async function fill({ redis }: Scene): Promise<() => Promise<unknown>> {
   await redis.config("SET", "maxmemory", 1);
   return () => redis.config("SET", "maxmemory", 0);

@@ -10,13 +10,12 @@ import {
 import { Holds, type Load, startLoad } from "./support/load.ts";
 import { type Scene, startScene } from "./support/scene.ts";
 
-/** Long enough for renewals on a busy machine. A new node does not vote for this long. */
+/** Long enough for renewals on a busy machine. New nodes wait this long before voting. */
 const MAX_TTL_MS = 3000;
 const TTL_MS = 2900;
 
 const labelOf = ({ server }: Scene) => `node-${server.port}`;
 
-/** A client that shares nothing with others. */
 function quorumClient(nodes: readonly Scene[]) {
   const events: LockEvent[] = [];
   const store = quorumStore(
@@ -25,7 +24,6 @@ function quorumClient(nodes: readonly Scene[]) {
   );
   return {
     locks: createLocks({ store, onEvent: (event) => void events.push(event) }),
-    /** How often a node gave this answer. */
     votes: (node: Scene, vote: NodeVote) =>
       events.filter((event) => event.type === "voted" && event.node === labelOf(node) && event.vote === vote)
         .length,
@@ -33,7 +31,6 @@ function quorumClient(nodes: readonly Scene[]) {
 }
 type Client = ReturnType<typeof quorumClient>;
 
-/** Resolves when the node votes for this client. */
 async function untilVoting(client: Client, node: Scene): Promise<void> {
   let tries = 0;
   await vi.waitFor(
@@ -67,7 +64,7 @@ describe.skipIf(!realRedis())("the nodes of a quorum change while locks are held
     let old = start([a, b, c]);
     let lease = await old.client.locks.acquire("held", { ttlMs: TTL_MS, renew: true });
     let joined: Client | undefined;
-    // Adds a node, then removes the one that it replaces.
+    // Add a node, then remove the one it replaces.
     for (const members of [
       [a, b, c, d],
       [b, c, d],
@@ -86,11 +83,11 @@ describe.skipIf(!realRedis())("the nodes of a quorum change while locks are held
       await lease.release();
       lease = await next.client.locks.acquire("held", { ttlMs: TTL_MS, renew: true });
       expect(lease.fence).toBeGreaterThan(fence);
-      // The last lease of a client with the old list has ended.
+      // Wait for all leases acquired with the old node list to expire.
       await new Promise((resolve) => setTimeout(resolve, MAX_TTL_MS));
       old = next;
     }
-    // A new node counts as one that has lost its data.
+    // A new node is treated as having lost its data.
     expect(joined?.votes(d, "barred")).toBeGreaterThan(0);
     await a.server.stop();
     await b.server.kill();

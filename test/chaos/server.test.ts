@@ -12,7 +12,7 @@ describe.skipIf(!realRedis())("the server or the network stands still for longer
   const PATIENCE = { timeout: TTL_MS, interval: 20 };
   const goOn: Strike = ({ toGateway }) => toGateway.resume();
 
-  // Side by side, since they mostly wait.
+  // These mostly wait, so run them concurrently.
   it.concurrent.each<[string, Strike, Strike]>([
     [
       "redis-server is frozen (SIGSTOP)",
@@ -36,7 +36,7 @@ describe.skipIf(!realRedis())("the server or the network stands still for longer
         const turn = locks.request("stopped", options, (lease) =>
           holds.during(lease, async () => lease.fence),
         );
-        // Awaited at the end. If it fails earlier, the test reports it then.
+        // Failures are reported when this is awaited at the end.
         turn.catch(() => {});
         turns.push(turn);
         await vi.waitFor(
@@ -49,7 +49,7 @@ describe.skipIf(!realRedis())("the server or the network stands still for longer
       asked.mockClear();
       const order = new Order();
       lease.signal.addEventListener("abort", () => order.note("told"));
-      // The fencing token is the server's time of the grant, and all processes share one clock.
+      // The fencing token is the server's acquisition timestamp, and all processes share one clock.
       const expiry = order.after(lease.fence / 1000 + TTL_MS - Date.now(), "true expiry");
       await holds.during(lease, () => expiry);
       expect(order.happened).toEqual(["told", "true expiry"]);
@@ -100,7 +100,7 @@ describe.skipIf(!realRedis())("redis-server crashes", () => {
       if (++grants % 3 !== 0) return;
       await scene.server.kill();
       await scene.server.restart();
-      // The others also poll. Only this one's answer shows the test that the server is back.
+      // The other clients also poll, but only this response tells the test that the server is back.
       refused.push((await onlooker.locks.tryAcquire("synced")) === null);
     });
     await load.more(25);
@@ -109,7 +109,7 @@ describe.skipIf(!realRedis())("redis-server crashes", () => {
     expect(refused.length).toBeGreaterThanOrEqual(8);
     expect(refused).not.toContain(false);
     load.holds.expectExclusive();
-    // The outage may have ended a wait. No other error is allowed.
+    // The outage may fail a wait with `unavailable`.
     expect(load.failures.filter((code) => code !== "unavailable")).toEqual([]);
   });
 });

@@ -17,7 +17,6 @@ afterAll(async () => {
   if (built) await rm(await built, { recursive: true, force: true });
 });
 
-/** How to start the command line. */
 export interface Start {
   readonly env?: Readonly<Record<string, string>>;
   /** Wraps the command, for example to run it in a terminal. */
@@ -25,8 +24,8 @@ export interface Start {
 }
 
 /**
- * Builds the command line from its sources for a test file, and runs it as separate processes with `gateway()` in the
- * environment. Processes that are left are ended after each test.
+ * Builds the CLI from source and runs it in child processes, with `gateway()` configured in their environment. Kills
+ * leftover processes after each test.
  */
 export function commandLine(gateway?: () => Gateway) {
   let folder = "";
@@ -55,12 +54,12 @@ export function commandLine(gateway?: () => Gateway) {
   return {
     start,
     run: (args: readonly string[], options?: Start) => start(args, options).ended,
-    /** The path of a file that a test may write. */
+    /** Returns a writable file path. */
     file: (name: string) => join(folder, name),
   };
 }
 
-/** A running command line with all of its processes. */
+/** A running CLI and its child processes. */
 export type CliProcess = ReturnType<typeof watched>;
 
 function watched(child: ChildProcess) {
@@ -77,7 +76,7 @@ function watched(child: ChildProcess) {
     pid: child.pid ?? 0,
     out: () => out,
     err: () => err,
-    /** Waits until standard output contains this. */
+    /** Waits until stdout contains `text`. */
     says: (text: string | RegExp) =>
       vi.waitFor(() => {
         if (typeof text === "string") expect(out, err).toContain(text);
@@ -87,12 +86,13 @@ function watched(child: ChildProcess) {
   };
 }
 
-/** Bundles the sources of all packages into one file, so that no build is needed. */
+/** Bundles all package sources into one file, so no prior build is needed. */
 async function build(): Promise<string> {
-  // Beside the libraries that the built package finds, and as deep as `serve/`, from where it finds the dashboard.
+  // This folder resolves the same libraries as the built package. It's as deep as `serve/`, so the relative path to the
+  // dashboard works.
   const folder = await mkdtemp(join(PACKAGES, "../scripts/node_modules/.test-"));
   await writeFile(join(folder, "cli.js"), await bundleApp(join(PACKAGES, "cli/cli.ts"), "node"));
-  // `serve` starts the embedded engine by the name of a file next to its own. Node can run the source.
+  // `serve` starts the embedded engine from a sibling file. Node can run the source directly.
   const engine = join(PACKAGES, "dev/gateway/engine/embedded-process.ts");
   await writeFile(join(folder, "embedded-process.js"), `import ${JSON.stringify(engine)};\n`);
   return folder;

@@ -81,7 +81,7 @@ onRealEngine("the connection of the command line", (fixture) => {
   });
 
   describe("behind a proxy", () => {
-    /** Forwards everything to the gateway, whose name only the proxy knows. */
+    /** Forwards everything to the gateway, whose hostname only this proxy can resolve. */
     const proxy = createServer().on("connect", (_request, client) => {
       const server = connect(fixture.gateway.port, "127.0.0.1", () =>
         client.write("HTTP/1.1 200 OK\r\n\r\n"),

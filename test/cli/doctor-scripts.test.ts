@@ -12,7 +12,7 @@ import { onRealEngine, TOKEN } from "../support/fixture.ts";
 import { changingScripts, ERROR_FORMS, withErrorsAs } from "../support/other-lua.ts";
 
 onRealEngine("doctor on a server whose scripts differ from those of Redis", (f) => {
-  /** Runs a check on Redis, with each of its scripts changed as another server would run it. */
+  /** Runs a check on Redis, rewriting each script to emulate a different server. */
   async function check(which: Check, change: (source: string) => string) {
     const real = restDatabase(f.gateway.url, TOKEN);
     const ask: Database["ask"] = ([name = "", source = "", ...rest], limitMs) =>
@@ -45,7 +45,7 @@ onRealEngine("doctor on a server whose scripts differ from those of Redis", (f) 
     },
   );
 
-  /** Replaces the RESTORE of one payload with this Lua expression. */
+  /** Replaces the RESTORE call for `dump` with the Lua expression `instead`. */
   const restoring = (dump: string, instead: string) => (source: string) =>
     `
     local real = redis
@@ -91,7 +91,7 @@ onRealEngine("doctor on a server whose scripts differ from those of Redis", (f) 
 it("doctor tries every payload that a script restores", () => {
   const packages = fileURLToPath(new URL("../../packages/", import.meta.url));
   const lua = globSync(`${packages}{sdk,service}/*/lua/**/*.lua`).map((file) => readFileSync(file, "utf8"));
-  // A dump ends with its version, and a checksum of the rest.
+  // A dump ends with its version and a checksum.
   const checksums = (text: string) => new Set(text.match(/\\006\\000(\\\d{3}){8}/g));
   expect(checksums(PAYLOADS.map(({ dump }) => dump).join())).toEqual(checksums(lua.join()));
 });

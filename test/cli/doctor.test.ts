@@ -18,7 +18,7 @@ import { serve } from "../support/serve.ts";
 import { startTcpProxy } from "../support/tcp-proxy.ts";
 import { commandLine } from "./cli.ts";
 
-/** Empty variables count as not set. */
+/** Empty variables are treated as unset. */
 const NOTHING = { UPSTASH_REDIS_REST_URL: "", UPSTASH_REDIS_REST_TOKEN: "" };
 const cli = commandLine();
 const stores = readFileSync(new URL("../../docs/guides/stores.md", import.meta.url), "utf8");
@@ -32,7 +32,6 @@ function envOf(way: Way): Record<string, string> {
     : { UPSTASH_REDIS_REST_URL: way.rest, UPSTASH_REDIS_REST_TOKEN: way.token ?? TOKEN };
 }
 
-/** The report, with its checks by id. */
 async function examine(way: Way, ...options: string[]) {
   const { code, out, err } = await cli.run(["doctor", "--json", ...options], { env: envOf(way) });
   expect(err).toBe("");
@@ -58,7 +57,7 @@ onRealEngine("holdfast doctor over REST", (f) => {
     expect(checks.connection?.found).toMatch(/^(Redis|Valkey) \d+\.\d+\.\d+, [\d.]+ ms away$/);
     expect(checks["read-regions"]?.cure).toContain("upstashStore(redis)");
     const { freeRequests, handOverRequests } = checks["hand-over"]?.data ?? {};
-    // On a busy machine, one of the rounds may need one more.
+    // On a busy machine, one round may need an extra request.
     expect([freeRequests, Math.round(Number(handOverRequests))]).toEqual([2, 3]);
     expect(checks.cost?.data?.freeCommands).toBeGreaterThan(5);
     expect(await f.gateway.command("DBSIZE")).toBe(0);
@@ -133,7 +132,6 @@ onRealEngine("holdfast doctor over REST", (f) => {
 });
 
 describe("holdfast doctor with problems", () => {
-  /** Starts a gateway for the rest of the test. */
   async function newGateway(options?: GatewayOptions) {
     const gateway = await startGateway({ port: 0, tokens: TOKEN, ...options });
     onTestFinished(() => gateway.close());

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { startRedisServer } from "../../packages/dev/testing/node/index.ts";
 import { type CliProcess, commandLine } from "./cli.ts";
 
-// `holdfast-gateway`, the gateway's own command line.
+// Tests the `holdfast-gateway` CLI.
 
 const PROGRAM = fileURLToPath(new URL("../../packages/dev/gateway/cli.ts", import.meta.url));
 const cli = commandLine();

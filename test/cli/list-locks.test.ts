@@ -24,7 +24,7 @@ async function start(rewrite = (url: string) => url) {
       return app.request(rewrite(String(input)), init);
     },
   });
-  /** Stores a scan that has this age, and whose next pass is not due. */
+  /** Stores a scan that's `ms` old and isn't due to run again. */
   const setScanAge = (ms: number) => {
     const last = { startedAt: Date.now() - ms, steps: 1000 };
     return service.gateway.command("SET", `${options.namespace}:svc:scan`, JSON.stringify({ last }));

@@ -95,7 +95,7 @@ onRealEngine("holdfast lock", (fixture) => {
     const { url } = fixture.gateway;
     const connection = `UPSTASH_REDIS_REST_URL=${url}\nUPSTASH_REDIS_REST_TOKEN="${TOKEN}"\n`;
     await writeFile(file, `${connection}HOLDFAST_NAMESPACE=from-file\nA_SECRET=from-file\n`);
-    /** Empty variables count as not set. */
+    /** Empty variables are treated as unset. */
     const env = { UPSTASH_REDIS_REST_URL: "", UPSTASH_REDIS_REST_TOKEN: "" };
     const lock = ["lock", name, "--connection", file, "--", "env"];
     const { out } = await cli.run(lock, { env });

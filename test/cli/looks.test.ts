@@ -15,7 +15,7 @@ onRealEngine("holdfast ls, inspect, break, history", (fixture) => {
     await locks.acquire(`${prefix}mutex`, { metadata: { host: "web-1", pid: 7 } });
     await locks.semaphore(`${prefix}pool`, { permits: 4 }).acquire({ weight: 3 });
     await locks.readWrite(`${prefix}日本語`).read.acquire();
-    // Names can contain anything, and must not control the terminal.
+    // Lock names must not inject terminal control sequences.
     await locks.acquire(`${prefix}\u001b[31m\u202e`);
     const { code, out } = await cli.run(["ls", "--prefix", prefix]);
     expect(code).toBe(0);

@@ -17,7 +17,7 @@ onRealEngine("holdfast lock and a lost lock", (fixture) => {
       const work = `${trap}; echo ready; while :; do date +beat%s%3N; sleep 0.05; done`;
       const held = cli.start(["lock", name, "--ttl", "2003ms", "--", "sh", "-c", work]);
       await held.says("ready");
-      // No renewal succeeds from now on. The server grants the lock to a waiter when the lease ends.
+      // Block all renewals, so a waiter gets the lock when the lease expires.
       const renews = ({ commands }: FaultRequest) => commands.flat().some((word) => /\b2003\b/.test(word));
       fixture.gateway.faults.inject({ action: "hang", times: Number.POSITIVE_INFINITY, when: renews });
       const next = await fixture.client().locks.acquire(name);

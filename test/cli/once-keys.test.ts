@@ -5,7 +5,7 @@ import { createOnce } from "../../packages/sdk/once/index.ts";
 import { KEY, REDIS_TOKEN, type RunningService, startService } from "../client/service.ts";
 import { commandLine, PATIENCE } from "./cli.ts";
 
-// `inspect` and `break` with keys of `once` and with requests, on a database and through the lock service.
+// Tests `inspect` and `break` on `once` keys and idempotent requests, directly and through the lock service.
 
 let service: RunningService;
 beforeAll(async () => {

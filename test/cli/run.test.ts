@@ -21,7 +21,7 @@ onRealEngine("holdfast run", (fixture) => {
     await Promise.race(copies.map(({ ended }) => ended));
     for (const { child } of copies) child.stdin?.end();
     const both = await Promise.all(copies.map(({ ended }) => ended));
-    // The other one may still fail, so the scheduler has to start this one again.
+    // The winner could still fail, so the scheduler must retry the loser.
     expect(both.map(({ code }) => code).sort()).toEqual([0, NOT_DONE]);
     expect(both.map(({ out }) => out).sort()).toEqual(["", "ran\n"]);
     const later = await cli.run([...command, "--skipped-exit-code", "9", ...work]);

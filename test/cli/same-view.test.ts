@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { KEY, type RunningService, startService } from "../client/service.ts";
 import { commandLine } from "./cli.ts";
 
-// The command line shows what the API shows, whether it asks the service or the database.
+// CLI output must match the API, whether the CLI queries the service or the database.
 
 let service: RunningService;
 const cli = commandLine();
@@ -18,13 +18,13 @@ beforeAll(async () => {
   service = await startService();
   const forLong = { ttlMs: 600_000, renew: false };
   await service.beside.acquire("view:never", forLong);
-  // At once, and for another time than at first: only the database can know of this renewal.
+  // Renew immediately with a different TTL, so only the database can know about the renewal.
   await (await service.beside.acquire("view:renewed", forLong)).extend(3_600_000);
   for (const [i, forMs] of [1, 1, 600_000].entries()) {
     const inQueue = { channel: `wake:${String(i).repeat(22)}`, nonce: `nonce-of-${i}`, forMs };
     await api("locks/view:never/acquire", { inQueue, attemptId: `attempt-${i}`, owner: `owner-of-${i}` });
   }
-  // None of the waiters has a stream, which counts after five seconds.
+  // Waiters without a stream are considered gone after five seconds.
   await sleep(5100);
 });
 afterAll(() => service[Symbol.asyncDispose]());

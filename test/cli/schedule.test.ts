@@ -3,7 +3,7 @@ import { cronClient } from "../cron/client.ts";
 import { onRealEngine } from "../support/fixture.ts";
 import { commandLine } from "./cli.ts";
 
-/** Node's options that change the time of the process. */
+/** Returns Node options that shift the process's clock to `time`. */
 function at(time: string): string {
   const ahead = Date.parse(time) - Date.now();
   return `--import=data:text/javascript,const{now}=Date;Date.now=()=>now()+(${ahead})`;
@@ -49,7 +49,7 @@ onRealEngine("a line of a crontab", (fixture) => {
         /^holdfast: this start fits no time of the schedule: it came 9h after .* pass that one with --time-zone/,
       );
     }
-    // Skipped work is never silent if it may not be a repetition.
+    // A skipped run is always reported if it might not be a duplicate.
     const { code, out, err } = await start(job, "0 2 * * *", "2026-11-24T14:00:00Z", tokyo);
     expect({ code, out }).toEqual({ code: 65, out: "" });
     expect(err).toMatch(/skipped: it succeeded at .*\n.*it came 21h/);
@@ -106,7 +106,7 @@ onRealEngine("a line of a crontab", (fixture) => {
     const job = fixture.name();
     const fire = (time: string, event: string) =>
       start(job, "0 */2 * * *", time, { TZ: "UTC", GITHUB_ACTIONS: "true", GITHUB_EVENT_NAME: event });
-    // In another zone, this would be a punctual start.
+    // In another time zone, this run would be on time.
     const first = await fire("2026-11-23T03:00:01Z", "schedule");
     const duplicate = await fire("2026-11-23T03:40:00Z", "schedule");
     expect([first, duplicate]).toMatchObject([
@@ -147,7 +147,7 @@ onRealEngine("a line of a crontab", (fixture) => {
 
   it("is read in the dialect of its scheduler", async () => {
     const job = fixture.name();
-    // Monday: for Cloudflare, 1 is Sunday.
+    // Cloudflare numbers Sunday as 1, so 2 is Monday.
     const monday = () =>
       start(job, "0 9 * * 2", "2026-11-23T09:00:02Z", {}, "--dialect", "cloudflare", "--verbose");
     expect((await monday()).err).toContain("2026-11-23T09:00:00.000Z: succeeded");

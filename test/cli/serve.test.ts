@@ -13,11 +13,11 @@ import { TOKEN } from "../support/fixture.ts";
 import { clearBeforeSecondTry } from "../support/second-try.ts";
 import { type CliProcess, commandLine } from "./cli.ts";
 
-// `holdfast serve`: the lock service and its dashboard on Node.
+// Tests `holdfast serve`, which runs the lock service and dashboard on Node.
 
 const KEY = "operator-key-for-tests";
 const cli = commandLine();
-/** Starting a service can take long on a busy machine. Its processor time has its own test. */
+/** Startup can be slow on a busy machine. CPU time is tested separately. */
 const PATIENCE = { timeout: 60_000, interval: 20 };
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -33,7 +33,6 @@ const overRest = () => ({
   HOLDFAST_API_KEY: KEY,
 });
 
-/** Waits until the service listens, and returns its URL. */
 async function ready(service: CliProcess): Promise<string> {
   await vi.waitFor(() => expect(service.err()).toMatch(/dashboard are at http/), PATIENCE);
   return /at (http\S+)/.exec(service.err())?.[1] ?? "";
@@ -68,7 +67,7 @@ it("without a database, it uses one in memory, creates a key, starts within two 
   const service = serve();
   const url = await ready(service);
   const engines = childrenOf(service.pid);
-  // Processor time does not depend on other programs.
+  // CPU time is independent of machine load.
   expect([service.pid, ...engines].map(processorMs).reduce((sum, ms) => sum + ms)).toBeLessThan(2000);
 
   const key = /not set; using (\S+) for this run/.exec(service.err())?.[1] ?? "";
@@ -78,7 +77,7 @@ it("without a database, it uses one in memory, creates a key, starts within two 
   for (const page of ["/", "/docs"])
     expect((await fetch(`${url}${page}`)).headers.get("content-type")).toBe("text/html; charset=utf-8");
 
-  // Only pages of local development servers may call it.
+  // CORS only allows local development origins.
   const allowed = async (origin: string) =>
     (await fetch(`${url}/healthz`, { headers: { origin } })).headers.get("access-control-allow-origin");
   expect(await allowed("http://localhost:5173")).toBe("http://localhost:5173");
@@ -137,7 +136,7 @@ it("warns at the start if the database does not answer, and runs nevertheless", 
 });
 
 it("fits into a small container", async () => {
-  // The built program, which a container runs. The bundle of the other tests is not minified, and takes 40 MB more.
+  // Containers run the built CLI. The other tests' bundle is unminified and uses 40 MB more.
   const program = fileURLToPath(new URL("../../dist/cli.js", import.meta.url));
   const service = cli.start(["serve", "--port", "0"], {
     env: { HOLDFAST_LOGS: "off", ...overRest() },
@@ -169,7 +168,7 @@ describe("a body of 10 MB over a slow connection gets a response instead of a re
       await new Promise<void>((resolve, reject) =>
         sending.write(part, (error) => (error ? reject(error) : resolve())),
       );
-      // A slow connection. Most clients read no response while they send.
+      // Simulate a slow connection. Most clients don't read the response while sending.
       await sleep(60);
     }
     sending.end();
@@ -207,7 +206,7 @@ function childrenOf(pid: number): number[] {
   return list === "" ? [] : list.split(" ").map(Number);
 }
 
-/** Returns the processor time of a process in milliseconds: proc(5), fields 14 and 15, in hundredths of a second. */
+/** Returns a process's CPU time in milliseconds. Fields 14 and 15 in proc(5) are in hundredths of a second. */
 function processorMs(pid: number): number {
   const fields = readFileSync(`/proc/${pid}/stat`, "utf8").split(") ")[1]?.split(" ") ?? [];
   return (Number(fields[11]) + Number(fields[12])) * 10;

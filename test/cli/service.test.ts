@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { KEY, type RunningService, startService } from "../client/service.ts";
 import { commandLine, PATIENCE } from "./cli.ts";
 
-// The command line with the lock service: HOLDFAST_URL and HOLDFAST_API_KEY.
+// Tests the CLI against the lock service, using HOLDFAST_URL and HOLDFAST_API_KEY.
 
 let service: RunningService;
 beforeAll(async () => {

@@ -5,10 +5,9 @@ import { describe, expect, it, vi } from "vitest";
 import { onRealEngine } from "../support/fixture.ts";
 import { type CliProcess, commandLine, PATIENCE } from "./cli.ts";
 
-/** A shell that prints "told" after a signal, and exits with 5. */
 const obeys = (signal: string) =>
   `trap "echo told; exit 5" ${signal}; echo ready; while :; do sleep 0.05; done`;
-/** A process that ignores signals, and prints its id. */
+/** Ignores signals and prints its PID. */
 const STUBBORN = `trap "echo told" TERM INT; echo pid $$; while :; do sleep 0.05; done`;
 
 const pidIn = (out: string) => Number(/pid (\d+)/.exec(out)?.[1]);
@@ -21,13 +20,13 @@ function runs(pid: number): boolean {
   }
 }
 
-/** As process 1, like in a container without an init process. Nobody reaps orphaned processes there. */
+/** Runs as PID 1, as in a container without an init process to reap orphans. */
 const asProcessOne = (words: readonly string[]) => {
   const rights = process.getuid?.() === 0 ? [] : ["--map-root-user"];
   return ["unshare", ...rights, "--pid", "--fork", "--mount-proc", "--kill-child", ...words];
 };
 
-/** `docker stop` sends SIGTERM to process 1, and kills it after 10 seconds. */
+/** Mimics `docker stop`: sends SIGTERM to PID 1, then SIGKILL after 10 seconds. */
 async function stop({ pid, ended }: CliProcess): Promise<{ code: number | null; out: string }> {
   const one = Number(readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8"));
   process.kill(one, "SIGTERM");
@@ -69,7 +68,7 @@ onRealEngine("holdfast lock and signals", (fixture) => {
 
   it("end a wait, which leaves nothing in the queue", async () => {
     const name = fixture.name();
-    // Longer than this test: only the signal can end the wait.
+    // The lease outlasts the test, so only the signal can end the wait.
     await fixture.client().locks.acquire(name, { ttlMs: 3_600_000 });
     const waiting = cli.start(["lock", name, "--", "echo", "ran"]);
     await vi.waitFor(async () => expect((await look(name)).waiting).toBe(1), PATIENCE);

@@ -9,7 +9,7 @@ import { commandLine, PATIENCE } from "./cli.ts";
 const CTRL_C = "\u0003";
 const quoted = (word: string) => `'${word.replaceAll("'", `'\\''`)}'`;
 
-/** script(1) provides a terminal and forwards keys. `holdfast` in its line stands for this command line. */
+/** script(1) provides a terminal and forwards keystrokes. `holdfast` in `line` expands to the CLI command. */
 const atTerminal = (line: string) => (words: readonly string[]) => [
   "script",
   "-qec",
@@ -17,7 +17,7 @@ const atTerminal = (line: string) => (words: readonly string[]) => [
   "/dev/null",
 ];
 
-/** Whether a process is active. An ended one may remain as a zombie. */
+/** Whether a process is running and not a zombie. */
 function works(pid: number): boolean {
   try {
     return !/\) [ZX] /.test(readFileSync(`/proc/${pid}/stat`, "latin1"));
@@ -31,7 +31,7 @@ onRealEngine("holdfast lock at a terminal", (fixture) => {
   beforeEach(({ skip }) => skip(process.platform !== "linux", "needs script(1) and /proc of Linux"));
 
   describe("Ctrl-C has the same effect as without holdfast", () => {
-    /** Prints how often it got the signal, and ends after the key `q`. */
+    /** Counts SIGINTs and exits when `q` is pressed. */
     const counts = `
       let n = 0;
       process.on("SIGINT", () => console.log("told " + ++n));
@@ -81,7 +81,7 @@ onRealEngine("holdfast lock at a terminal", (fixture) => {
     ],
   ])("%s: the lock is held until what a shell has started has ended, too", async (how, through) => {
     const name = fixture.name();
-    // The outer shell ends at once after the signal; the inner one takes some time.
+    // The outer shell exits immediately on the signal; the inner one takes longer.
     const inner = `trap "sleep 0.6; echo tidied; exit" INT TERM; echo ready; while :; do sleep 0.05; done`;
     const held = cli.start(["lock", name, "--", "sh", "-c", `sh -c '${inner}'; echo next`], { through });
     await held.says("ready");
@@ -168,7 +168,7 @@ onRealEngine("holdfast lock at a terminal", (fixture) => {
     ].join("\n");
     const start = async (name: string) => {
       const held = cli.start(["lock", name, "--ttl", "3s", "--grace", "500ms", "--", "sh", "-c", tree], {
-        // The shell continues, like an interactive one.
+        // The shell keeps running, like an interactive one.
         through: atTerminal(`sh -c 'echo ours $$; exec "$@"' sh holdfast; sleep 20`),
       });
       const pidOf = async (what: string) => {

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { onRealEngine } from "../support/fixture.ts";
 import { commandLine } from "./cli.ts";
 
-// In each script, "$@" is first `flock FILE`, then `holdfast lock NAME --`. The output must be the same.
+// Each script must produce the same output whether "$@" is `flock FILE` or `holdfast lock NAME --`.
 const SCRIPTS: readonly (readonly [what: string, script: string, said: string])[] = [
   [
     "words, streams and descriptors",

@@ -2,9 +2,9 @@ import { expectTypeOf, it } from "vitest";
 import type * as Client from "../../packages/sdk/client/transport/bodies.ts";
 import type * as Service from "../../packages/service/protocol/index.ts";
 
-// `pnpm typecheck` makes these comparisons.
+// `pnpm typecheck` checks these assertions.
 
-/** Also lets the compiler notice a field that the service does not have, which `extends` would allow. */
+/** Unlike plain `extends`, this also catches fields the service doesn't have. */
 type Fits<From, To, Known = From, Own = To> = From extends To
   ? Exclude<keyof Own, keyof Known>
   : "does not fit";

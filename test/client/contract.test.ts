@@ -4,8 +4,8 @@ import { locksContract } from "../../packages/dev/testing/contract/store-contrac
 import type { LocksOptions, Store } from "../../packages/sdk/core/index.ts";
 import { type RunningService, startService } from "./service.ts";
 
-// The tests that every store must pass, for locks over the service. Where they use a store, `run` is the client's
-// `fetch`, so a cut connection or repeated requests affect the client.
+// Runs the store conformance tests through the lock service. The store's `run` is the client's `fetch`, so dropped
+// connections and duplicate requests affect the client.
 
 type Way = (...request: Parameters<typeof fetch>) => ReturnType<typeof fetch>;
 
@@ -42,7 +42,7 @@ describe("lock contract: the client", () => {
   locksContract(clients);
 });
 
-// The same code runs on the locks of core and on those of the client.
+// The same code must work with both core and client locks.
 
 describe("the client has the interface Locks of core", () => {
   it("an inspection has the holder, by the clock of its lease, and a timeout the position", async () => {
@@ -65,7 +65,7 @@ describe("the client has the interface Locks of core", () => {
     const before = network.requests.length;
     await first.release();
     await waiter;
-    // After the wake-up, the client sends only its release, and one check if its stream opened late.
+    // After waking up, the client sends only its release, plus one poll if its stream opened late.
     expect(network.requests.length - before).toBeLessThanOrEqual(3);
   });
 

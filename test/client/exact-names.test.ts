@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { type RunningService, startService } from "./service.ts";
 import { ISSUER, signToken, type TokenRights } from "./users.ts";
 
-// The claim `holdfast_names`. Somebody else holds each of these locks.
+// Tests the `holdfast_names` claim. Someone else holds each of these locks.
 
 const HELD = ["document:4", "document:42", "document:7", "document:team:1", "invoice:1"];
 const scope = "locks:acquire locks:read locks:take-over locks:admin";

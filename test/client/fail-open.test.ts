@@ -8,7 +8,7 @@ import { KEY, startService } from "./service.ts";
 
 captureWarnings();
 
-/** Leaves a slow machine time for the requests that must get a response. */
+/** Gives a slow machine time for requests that must get a response. */
 const PATIENT = { answerWithinMs: 15_000, waitMs: 0 };
 
 async function start(...options: Parameters<typeof startService>) {

@@ -3,7 +3,7 @@ import { createRandom } from "../../packages/dev/testing/random.ts";
 import { STALL_MS } from "../support/stalls.ts";
 import { KEY, type RunningService, startService } from "./service.ts";
 
-// Failures of the network and the service between the client and its locks.
+// Tests the client under network and service failures.
 
 describe("a client with failures", () => {
   let service: RunningService;
@@ -41,7 +41,7 @@ describe("a client with failures", () => {
       waiter.network.fail(each);
       const next = waiter.client.acquire(name, { steal: true });
       expect((await next).fence).toBeGreaterThan(stuck.fence);
-      // A repeated request must not break the next holder's lease.
+      // A retried request must not revoke the next holder's lease.
       const holder = service.beside.acquire(name);
       await untilWaiting(name);
       network.fail(each);
@@ -131,7 +131,7 @@ describe("a client with failures", () => {
         const cut = new AbortController();
         const ends = [cut.signal, ...(init?.signal ? [init.signal] : [])];
         const answer = await fetch(input, { ...init, signal: AbortSignal.any(ends) });
-        // Count the stream as open after its event `open`.
+        // Count the stream as open after its `open` event.
         void answer
           .clone()
           .body?.getReader()

@@ -3,10 +3,10 @@ import { LockStore } from "../../packages/sdk/client/react/lock-store.ts";
 import { type RunningService, startService } from "./service.ts";
 import { ISSUER, signToken } from "./users.ts";
 
-// The state behind `useLock`, with requests that are slow or repeated. test/browser has the hook itself.
+// Tests the state behind `useLock` with slow or duplicate requests. test/browser covers the hook itself.
 
 const AT_ONCE = { timeout: 10_000, interval: 20 };
-/** Nothing renews these leases, so only the watch can tell of their end. */
+/** These leases aren't renewed, so only the watch can detect their loss. */
 const options = { ttlMs: 60_000 };
 
 let service: RunningService;
@@ -20,7 +20,7 @@ function clientOf(user: string, fetch: typeof globalThis.fetch = globalThis.fetc
   return service.client({ getToken: () => signToken(user, { scope }), fetch, timeoutMs: 20_000 }).client;
 }
 
-/** Bob's component. `onTakeOver` stands in for the network in each request that takes over. */
+/** Mounts Bob's component. `onTakeOver` intercepts each takeover request. */
 function mount(name: string, onTakeOver = (send: () => Promise<Response>) => send()) {
   const locks = clientOf("bob", (url, init) => {
     const send = () => fetch(url, init);
@@ -37,7 +37,7 @@ it("is lost as soon as an operator breaks the lock", async () => {
   const name = service.name();
   const { shows } = mount(name);
   await shows({ status: "held" });
-  // Once it sees the waiter, its watch has also shown its own lease.
+  // Once the component sees the waiter, its watch has also reported its own lease.
   const leave = new AbortController();
   const waiting = clientOf("ann").acquire(name, { waitMs: 30_000, signal: leave.signal });
   await shows({ waiters: [{ user: "ann" }] });

@@ -3,7 +3,7 @@ import { type WatchedLock, watchLocks } from "../../packages/sdk/client/index.ts
 import { type RunningService, startService } from "./service.ts";
 import { ISSUER, signToken } from "./users.ts";
 
-// A user creates a document, or is given one, while their page has a token that does not list it.
+// Tests a user creating or gaining access to a document that their page's token doesn't list.
 
 let service: RunningService;
 beforeAll(async () => {
@@ -11,7 +11,7 @@ beforeAll(async () => {
 });
 afterAll(() => service[Symbol.asyncDispose]());
 
-/** A page that holds the lock of its user's only document. Each token lists what is in `names` at that time. */
+/** Opens a page that locks its user's only document. Each new token lists the current `names`. */
 async function openPage(fetch?: typeof globalThis.fetch) {
   const names = [service.name()];
   const getToken = vi.fn(() => signToken("ann", { names }));

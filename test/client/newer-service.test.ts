@@ -3,11 +3,11 @@ import { cronCommands } from "../../packages/sdk/client/cron/index.ts";
 import { createCronOver } from "../../packages/sdk/cron/index.ts";
 import { type RunningService, startService } from "./service.ts";
 
-// Servers are updated before their clients, so clients get responses of newer versions.
+// Servers upgrade first, so clients must handle responses from newer versions.
 
 type Json = Record<string, unknown>;
 
-/** Adds an unknown field to each object of a response, except for data that callers have stored. */
+/** Adds an unknown field to every object in a response, except caller metadata. */
 function extended(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(extended);
   if (typeof value !== "object" || value === null) return value;
@@ -18,7 +18,6 @@ function extended(value: unknown): unknown {
   return { ...Object.fromEntries(fields), future: { kind: "unknown" } };
 }
 
-/** A `fetch` that changes the service's responses. */
 function changing(change: (answer: Json, path: string) => unknown): typeof fetch {
   return async (input, init) => {
     const response = await fetch(input, init);

@@ -5,7 +5,7 @@ import type { AcquireOptions } from "../../packages/sdk/core/index.ts";
 import { type RunningService, startService } from "./service.ts";
 import { ISSUER, signToken } from "./users.ts";
 
-// What a page shows while its requests do not reach the service, and afterwards.
+// Tests what a page shows during and after a service outage.
 
 const SOON = { timeout: 15_000, interval: 20 };
 const OUTAGES: [string, () => Promise<Response>][] = [
@@ -31,7 +31,7 @@ function openPage(user: string) {
   });
   return {
     client,
-    /** Also drops the open connections. Without an argument, it ends the outage. */
+    /** Starts an outage and drops open connections. Omit `answer` to end the outage. */
     answerWith(answer?: () => Promise<Response>) {
       outage = answer;
       if (answer) connections.abort();

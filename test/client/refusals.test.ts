@@ -20,7 +20,7 @@ async function post({ url }: RunningService, path: string, body: object): Promis
 
 test.each(REFUSALS)("a refusal of the database has the reason $reason", async ({ error, reason }) => {
   await using service = await startService();
-  // With an API key, the database refuses already when the service looks it up.
+  // With an API key, the database error occurs earlier, during key lookup.
   const { key } = (await post(service, "/v1/keys", {
     label: "test",
     scopes: ["locks:acquire"],

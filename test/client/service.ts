@@ -24,9 +24,9 @@ export async function startService(options: Partial<LockServiceOptions> = {}) {
   return {
     url,
     gateway,
-    /** The same locks without the service, over the database's own protocol. */
+    /** Accesses the same locks directly in the database, bypassing the service. */
     beside: createLocks({ store: restStore(redis) }),
-    /** Creates a client whose own `fetch` has faults. */
+    /** Creates a client whose `fetch` supports fault injection. */
     client({ onEvent, fetch, ...options }: Partial<ClientOptions> = {}) {
       const network = faultyFetch(fetch);
       const events: LockEvent[] = [];
@@ -45,12 +45,11 @@ export async function startService(options: Partial<LockServiceOptions> = {}) {
       made.add(client);
       ifTryFails(() => {
         made.delete(client);
-        // Its faults may still be active, so that it cannot release.
+        // Injected faults may still be active and prevent the release.
         client.close().catch(() => {});
       });
       return { client, events, network };
     },
-    /** Returns an unused name. */
     name: () => `client-${++names}`,
     async [Symbol.asyncDispose]() {
       await Promise.all([...made].map((client) => client[Symbol.asyncDispose]()));

@@ -4,9 +4,9 @@ import type { Lease } from "../../packages/sdk/core/index.ts";
 import { KEY, type RunningService, startService } from "./service.ts";
 import { ISSUER, signToken, type TokenRights } from "./users.ts";
 
-// What the service knows of users, and what their tokens may do. It has no history here, which none of this needs.
+// Tests user identities and token permissions. Neither needs history, so it's disabled.
 
-/** Two issuers in a tenant of their own. Only the second one sets its own limit for leases. */
+/** Two issuers in a separate tenant. Only the second sets a TTL limit. */
 const STAFF = "https://staff.example";
 const GUESTS = "https://guests.example";
 const SHOP_ISSUERS = [
@@ -185,7 +185,7 @@ describe("nothing that a JWT creates outlives it", () => {
       call(token, "POST", "wake-ups", { channel: `wake:${"w".repeat(22)}` }),
     ]);
     expect(responses.map(({ status }) => status)).toEqual([200, 200, 200]);
-    // They would otherwise last for ten minutes or more.
+    // Without the token expiring, these streams would stay open for at least ten minutes.
     await Promise.all(responses.map((response) => response.text()));
   });
 });

@@ -3,7 +3,7 @@ import type { JwtIssuer } from "../../packages/service/server/index.ts";
 
 const SECRET = "what-the-tests-sign-their-tokens-with";
 
-/** Allows everything, so that each token decides. */
+/** Allows everything, so only each token's claims limit access. */
 export const ISSUER: JwtIssuer = {
   issuer: "https://app.example",
   audience: "locks",

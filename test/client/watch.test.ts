@@ -3,7 +3,7 @@ import { type Client, type WatchedLock, watchLocks } from "../../packages/sdk/cl
 import { type RunningService, startService } from "./service.ts";
 import { ISSUER, signToken, type TokenRights } from "./users.ts";
 
-/** Less than the 15 s after which the service reads the locks anyway. */
+/** Shorter than the service's 15 s polling interval. */
 const AT_ONCE = { timeout: 10_000, interval: 20 };
 
 let service: RunningService;
@@ -27,7 +27,7 @@ function watch(client: Client, names: readonly string[]) {
   };
 }
 
-/** A `fetch` that knows which of its streams are open. */
+/** A `fetch` that tracks open streams. */
 function countingStreams() {
   const streams: { path: string; signal: AbortSignal }[] = [];
   const counting: typeof fetch = (url, init) => {

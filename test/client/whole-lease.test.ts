@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { KEY, type RunningService, startService } from "./service.ts";
 
-// A lease that the service hands out is on the server for its whole TTL, although nothing further happens for that.
+// A lease from the service must last its full TTL on the server without further requests.
 
 let service: RunningService;
 beforeAll(async () => {
@@ -18,7 +18,7 @@ async function request(path: string, body?: object) {
   return JSON.parse(await (await fetch(`${service.url}/v1/${path}`, init)).text());
 }
 
-/** Lets `wait` queue behind a holder, and returns its result after the handover. */
+/** Queues `wait` behind a holder and returns its result after the handover. */
 async function afterWaiting<T>(
   name: string,
   wait: () => Promise<T>,

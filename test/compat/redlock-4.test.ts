@@ -1,4 +1,4 @@
-/** The examples and statements in the documentation of redlock 4, run with the original and with the replacement. */
+/** Checks redlock 4's documented examples and behavior against both the original and the replacement. */
 
 import Original from "redlock-4";
 import { describe, expect, it, vi } from "vitest";
@@ -128,7 +128,7 @@ besideRedis("redlock 4's documentation", (side) => {
       run.mockClear();
       const redlock = new Facade(Array.from({ length: clients }, store), { retryCount: 3, retryDelay: 10 });
       await expect(redlock.lock("x", 1000)).rejects.toBe(error);
-      // One acquire and one cancellation each.
+      // One acquire and one cancellation per client.
       expect(run.mock.calls.length).toBeLessThanOrEqual(2 * clients);
     }
   });

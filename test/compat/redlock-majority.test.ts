@@ -1,4 +1,4 @@
-/** Several independent servers, as described in redlock's documentation, with the original and with the replacement. */
+/** Checks redlock's documented multi-server behavior against both the original and the replacement. */
 
 import Original from "redlock";
 import { beforeEach, describe, expect, it, vi } from "vitest";
@@ -13,7 +13,7 @@ besideRedis("redlock over three servers", (first) => {
   const sides = [first, second, third];
   const stores = (some: readonly Side[]) => some.map((side) => side.store());
   const facade = (settings?: Partial<Settings>) => new Facade(stores(sides), settings);
-  /** The replacement on some of the servers, with a single try. */
+  /** Creates the replacement on the given servers, without retries. */
   const on = (...some: Side[]) => new Facade(stores(some), quick);
   const original = (settings?: Partial<Settings>) =>
     new Original(
@@ -91,7 +91,7 @@ besideRedis("redlock over three servers", (first) => {
       .acquire([name], 20_000)
       .catch((error) => error);
     const rounds = await Promise.all((error as ExecutionError).attempts);
-    // Each try was granted the lock on the first server again.
+    // Every attempt reacquired the lock on the first server.
     expect(rounds.map(({ votesFor }) => votesFor.size)).toEqual([1, 1, 1]);
     await (await on(first).acquire([name], 1000)).release();
     await held.release();

@@ -1,4 +1,4 @@
-/** The examples and statements in the documentation of redlock 5, run with the original and with the replacement. */
+/** Checks redlock 5's documented examples and behavior against both the original and the replacement. */
 
 import Original, * as original from "redlock";
 import { describe, expect, it, vi } from "vitest";

@@ -1,4 +1,4 @@
-/** Improvements over @upstash/lock 0.2.1, which docs/guides/migrating/upstash-lock.md lists. */
+/** Tests the improvements over @upstash/lock 0.2.1 listed in docs/guides/migrating/upstash-lock.md. */
 
 import { Redis } from "@upstash/redis";
 import { expect, it, vi } from "vitest";

@@ -4,16 +4,14 @@ import { describe, expect, it, vi } from "vitest";
 import { Lock as Facade } from "../../packages/sdk/compat/upstash-lock/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 
-/**
- * The examples and statements in the documentation of @upstash/lock, run with the original and with the replacement.
- */
+/** Checks the documented examples and behavior of @upstash/lock against both the original and the replacement. */
 
 onEveryEngine("@upstash/lock's documentation", (f) => {
   type Config = { lease?: number; retry?: { attempts: number; delay: number } };
 
   const redis = () => new Redis({ url: f.gateway.url, token: TOKEN, enableTelemetry: false });
   const makers = {
-    // The types of the package are those of the client's CommonJS build.
+    // The package expects the Redis client's CommonJS types.
     original: (id: string, config: Config = {}) => new Original({ id, redis: redis() as never, ...config }),
     facade: (id: string, config: Config = {}) => new Facade({ id, redis: redis(), ...config }),
   };

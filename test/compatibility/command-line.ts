@@ -6,13 +6,13 @@ import { rolldown } from "rolldown";
 import { userEnvironment } from "../support/installed.ts";
 import { importsOf, releaseSources } from "../support/released.ts";
 
-/** The programs, by their file in the package, with their source in the layouts of all releases. */
+/** Maps each packaged CLI to a glob matching its source in any release. */
 export const PROGRAMS = {
   "cli.js": "packages/cli/{,src/}cli.ts",
   "gateway-cli.js": "packages/{dev/gateway,gateway/src}/cli.ts",
 } as const;
 
-/** Builds a program of a release, and returns its file. */
+/** Builds a release's CLI and returns its path. */
 export async function buildProgram(commit: string, program: keyof typeof PROGRAMS): Promise<string> {
   const sources = releaseSources(commit);
   const entries = await importsOf(commit);
@@ -27,7 +27,7 @@ export async function buildProgram(commit: string, program: keyof typeof PROGRAM
     plugins: [
       {
         name: "released",
-        // A library that only the release had is replaced by an empty module. Printing the help needs none of them.
+        // Stub out libraries that only the release used. Printing help doesn't need them.
         async resolveId(id, importer) {
           const found = entries[id] ?? (await this.resolve(id, importer));
           return found ?? (id === "@redis/client" ? this.resolve("redis", importer) : "\0retired");
@@ -40,7 +40,7 @@ export async function buildProgram(commit: string, program: keyof typeof PROGRAM
   return file;
 }
 
-/** Every way to call a program that its help names: `lock`, `lock --ttl`, `lock -n`. */
+/** Lists every command and option in a CLI's help: `lock`, `lock --ttl`, `lock -n`. */
 export async function callsInHelp(file: string, command: readonly string[] = []): Promise<string[]> {
   const help = await output(file, [...command, "--help"]);
   const flags = [...help.matchAll(/^ {2}(?:(-\w), )?(--[\w-]+)/gm)].flatMap(([, short, long]) => [
@@ -55,7 +55,7 @@ export async function callsInHelp(file: string, command: readonly string[] = [])
   return calls;
 }
 
-/** Whether a program knows a call that its help no longer names. It is given a wrong option, so that it does nothing. */
+/** Whether a CLI still accepts a call missing from its help. An invalid option prevents it from running. */
 export async function accepts(file: string, call: string): Promise<boolean> {
   const complaint = await output(file, [...call.split(" "), "1", "--no-such-option"]);
   return !/unknown (command|option '(?!--no-such-option))/.test(complaint);

@@ -2,7 +2,7 @@ import ts from "typescript-api";
 import { describe, expect, it } from "vitest";
 import { TypeComparison } from "./compare-types.ts";
 
-/** The breaks for a program that imports a value, whose type has changed like this. */
+/** Returns the breaking changes when an imported value's type goes from `before` to `now`. */
 function breaksOf(before: string, now: string): string[] {
   const source = ts.createSourceFile(
     "a.ts",

@@ -1,24 +1,24 @@
 import ts from "typescript-api";
 
 /**
- * How a program meets a type. It `reads` results: all that they had must still be there. It `writes` arguments: all that
- * was accepted must still be accepted. The parameters of a function have the opposite use of the function.
+ * How user code uses a type. It `reads` results, which must keep all their members. It `writes` arguments, which must
+ * accept everything they used to. Function parameters reverse the direction.
  */
 type Use = "reads" | "writes";
 
-/** Types, by name, that programs do not use in every way that the compiler allows. */
+/** Names of types that user code uses in fewer ways than the compiler allows. */
 export interface Exceptions {
-  /** Programs get these from the package and only pass them on, so they may get new members. */
+  /** User code only receives these from the package and forwards them, so they can gain members. */
   readonly madeByPackage: readonly string[];
-  /** Public types mention these, but no entry exports them and no page shows their members. */
+  /** Referenced by public types, but not exported, and their members are undocumented. */
   readonly opaque: readonly string[];
 }
 
-/** Finds what can break a program that was compiled against the earlier of two types. */
+/** Finds changes that can break code compiled against an earlier type. */
 export class TypeComparison {
   readonly #checker: ts.TypeChecker;
   readonly #exceptions: Exceptions;
-  /** The pairs that are compared already, or right now: types refer to themselves. */
+  /** Finished and in-progress comparisons, tracked because types can be recursive. */
   readonly #known = new Map<ts.Type, Map<ts.Type, Partial<Record<Use, string[]>>>>();
 
   constructor(checker: ts.TypeChecker, exceptions: Exceptions) {
@@ -26,7 +26,7 @@ export class TypeComparison {
     this.#exceptions = exceptions;
   }
 
-  /** @returns a line for each break, which begins with the nearest named type, or else with `path`. */
+  /** @returns One line per breaking change, starting with the nearest named type or else `path`. */
   compare(before: ts.Type, now: ts.Type, use: Use, path: string): string[] {
     if (before === now || this.#exceptions.opaque.includes(ownName(before) ?? "")) return [];
     if (use === "writes" && this.#exceptions.madeByPackage.includes(ownName(before) ?? ""))
@@ -43,7 +43,7 @@ export class TypeComparison {
       use,
       before.isUnion() || now.isUnion() ? path : (ownName(before) ?? path),
     );
-    // A result for two unnamed types has the path of its first place.
+    // A cached result for two unnamed types keeps the path where they first appeared.
     if (isObject(before)) results[use] = breaks;
     else delete results[use];
     return breaks;
@@ -58,10 +58,10 @@ export class TypeComparison {
       const bound = (type: ts.Type) => checker.getBaseConstraintOfType(type) ?? checker.getUnknownType();
       return use === "writes" ? this.compare(bound(before), bound(now), use, path) : [];
     }
-    // Conditional types and their like have a meaning only once their arguments are known.
+    // Conditional and similar types can't be compared until they're instantiated.
     if ((before.flags | now.flags) & ts.TypeFlags.Instantiable) return [];
     if (before.isUnion() || now.isUnion()) return this.#compareUnions(before, now, use, path);
-    // A text with spaces is a description, which no program compares.
+    // A string with spaces is a description, which user code doesn't compare.
     if (before.isStringLiteral() && now.isStringLiteral() && before.value.includes(" ")) return [];
     if (!isObject(before) || !isObject(now))
       return to.flags & ts.TypeFlags.Void || checker.isTypeAssignableTo(from, to) ? [] : changed;
@@ -81,7 +81,9 @@ export class TypeComparison {
     ];
   }
 
-  /** Every earlier case must have a successor. A result may get new cases, such as error codes, but not an empty one. */
+  /**
+   * Every earlier union member needs a successor. Results can gain members, such as error codes, but not nullish ones.
+   */
   #compareUnions(before: ts.Type, now: ts.Type, use: Use, path: string): string[] {
     const breaks = casesOf(before)
       .filter((earlier) => use === "writes" || !isEmpty(earlier))
@@ -93,7 +95,7 @@ export class TypeComparison {
         const fewest = shortest(results);
         if (fewest === undefined || (!isObject(earlier) && fewest.length > 0))
           return [`${path}: lost the case ${this.#checker.typeToString(earlier)}`];
-        // One case may have been split into several.
+        // One member may have been split into several.
         const isInAll = (line: string) => results.every((lines) => lines.includes(line));
         return fewest.filter((line) => !line.includes("lost the case") || isInAll(line));
       });
@@ -102,7 +104,7 @@ export class TypeComparison {
     return breaks;
   }
 
-  /** Whether two objects agree in their fixed texts, such as `type: "lost"`. */
+  /** Whether two objects have matching discriminants, such as `type: "lost"`. */
   #sameCase(before: ts.Type, now: ts.Type): boolean {
     if (!isObject(before)) return true;
     if (!isObject(now)) return (now.flags & (ts.TypeFlags.NonPrimitive | ts.TypeFlags.Instantiable)) !== 0;
@@ -180,7 +182,7 @@ const requiredCount = (signature: ts.Signature) =>
   parametersOf(signature).filter((node) => !node.questionToken && !node.initializer && !node.dotDotDotToken)
     .length;
 
-/** Whether it is a class or an interface of the language or of a library. */
+/** Whether the type is a built-in or third-party class or interface. */
 function isForeign({ symbol }: ts.Type): boolean {
   const isNamed = (symbol?.flags & (ts.SymbolFlags.Class | ts.SymbolFlags.Interface)) !== 0;
   return isNamed && isInLibrary(symbol);
@@ -197,7 +199,7 @@ function ownName(type: ts.Type): string | undefined {
   return isNamed && !isInLibrary(symbol) ? symbol.name : undefined;
 }
 
-/** The members that a program can use. The compiler numbers the names of symbols: `__@asyncDispose@12`. */
+/** Returns public members, stripping the compiler's numeric suffix from symbols like `__@asyncDispose@12`. */
 function membersOf(type: ts.Type): Map<string, ts.Symbol> {
   const isPublic = ({ name, valueDeclaration: node }: ts.Symbol) =>
     !name.startsWith("#") &&

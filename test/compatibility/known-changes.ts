@@ -9,7 +9,7 @@ export const EXCEPTIONS: Exceptions = {
   opaque: ["Acks", "Holding", "Scheduler"],
 };
 
-/** The differences from a release that are meant, each with its reason. Those that users must act on are in docs/upgrading.md. */
+/** Intentional differences from earlier releases. Those requiring user action are in docs/upgrading.md. */
 const KNOWN_CHANGES: readonly (readonly [difference: RegExp, reason: string])[] = [
   [
     /^(AcquireReply\.open|(Lease|Lock)Commands\.(acquire\(\)\.open|release\(open\))): is gone$/,
@@ -23,7 +23,7 @@ const KNOWN_CHANGES: readonly (readonly [difference: RegExp, reason: string])[] 
   [/^GET \/v1\/stuck 200\.jobs\.worst\[\]\.state = skipped$/, "A skipped delivery is not a stuck job."],
 ];
 
-/** Messages for people that a release's page expects, and their words today. */
+/** Maps messages that a release's docs expect to their current wording. */
 export const REWORDED: Readonly<Record<string, string>> = {
   "skipped: it has succeeded at": "skipped: it succeeded at",
 };

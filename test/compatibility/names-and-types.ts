@@ -6,10 +6,12 @@ import { entriesOf, importsOf } from "../support/released.ts";
 import { TypeComparison } from "./compare-types.ts";
 import { EXCEPTIONS } from "./known-changes.ts";
 
-/** Programs write these types, and read all others. Each is also compared wherever a function takes or returns it. */
+/**
+ * User code writes these types and reads all others. Types are also compared wherever functions take or return them.
+ */
 const WRITTEN = /(Options|Config|Endpoint|Source)$/;
 
-/** Compares what a program could import from a release with what it gets in the upgraded project. */
+/** Compares a release's exports with those in the upgraded project. */
 export async function compareImports(commit: string, project: string) {
   const entries = await entriesOf(commit);
   const paths = Object.keys(entries);
@@ -29,7 +31,7 @@ export async function compareImports(commit: string, project: string) {
       const now = today.get(name);
       const isValue = (before.flags & ts.SymbolFlags.Value) !== 0 && !isTypeOnly(source, name);
       if (!now || (isValue && !loaded[path]?.includes(name))) missing.push(`${name} from ${path}`);
-      // The types of schemas are those of their library. The routes that they describe are compared instead.
+      // Schema types come from their library, so the routes they describe are compared instead.
       if (!now || path.endsWith("/protocol")) continue;
       if (isValue)
         changed.push(
@@ -43,14 +45,14 @@ export async function compareImports(commit: string, project: string) {
   }
   return { compared, missing, changed: [...new Set(changed)].sort() };
 
-  /** A class may be exported as a type alone. */
+  /** A class can have a type-only export. */
   function isTypeOnly(source: string, name: string): boolean {
     const [declaration] = exportsOf(source, false).get(name)?.declarations ?? [];
     return declaration !== undefined && ts.isTypeOnlyImportOrExportDeclaration(declaration);
   }
 }
 
-/** One compilation of the release's sources and the installed declarations, so that they share the libraries' types. */
+/** Compiles the release's sources and the installed declarations together so they share library types. */
 function compile(program: string, entries: Readonly<Record<string, string>>) {
   const options: ts.CompilerOptions = {
     strict: true,
@@ -63,7 +65,7 @@ function compile(program: string, entries: Readonly<Record<string, string>>) {
   };
   const host = ts.createCompilerHost(options, true);
   const resolve = (path: string, from: string) => ts.resolveModuleName(path, from, options, host);
-  // In the release, the names of its packages mean its own sources.
+  // Within the release, resolve its package names to its own sources.
   host.resolveModuleNameLiterals = (literals, from) =>
     literals.map(({ text }) =>
       resolve((!from.startsWith(join(program, "..")) && entries[text]) || text, from),
@@ -83,7 +85,7 @@ function compile(program: string, entries: Readonly<Record<string, string>>) {
   };
 }
 
-/** The names that Node really imports from each path. */
+/** The names Node actually imports from each path. */
 function valuesAtRunTime(paths: readonly string[], project: string): Record<string, string[]> {
   const code = `
     const names = {};

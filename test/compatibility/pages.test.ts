@@ -10,7 +10,7 @@ import { RELEASES, releaseSources } from "../support/released.ts";
 import { REWORDED } from "./known-changes.ts";
 import { upgradedProject } from "./release.ts";
 
-// People copied the examples of each release's pages. Unchanged, they must compile and run with the packed package.
+// Users copied examples from each release's docs, so these must compile and run unchanged against the packed package.
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const COMPILER_OPTIONS = {
@@ -24,7 +24,10 @@ const COMPILER_OPTIONS = {
   types: ["node"],
 };
 
-/** The pages of a release that have examples to run. Those for maintainers use the repository, not the package. */
+/**
+ * A release's pages with runnable examples. Excludes maintainer pages, which use the repository rather than the
+ * package.
+ */
 function pagesOf(commit: string) {
   const cwd = releaseSources(commit);
   return globSync(["README.md", "docs/**/*.md", "packages/*/README.md"], {
@@ -38,7 +41,7 @@ function pagesOf(commit: string) {
     .filter(({ snippets }) => snippets.length > 0);
 }
 
-/** A page runs on an empty database, so the same examples in a later release would prove nothing more. */
+/** Each page runs on an empty database, so rerunning identical examples from later releases adds nothing. */
 function changedPagesOfReleases() {
   const seen = new Set<string>();
   return RELEASES.map((commit) => ({
@@ -61,7 +64,7 @@ beforeAll(async () => {
   const write = (file: string, text: string) => writeFile(join(project.folder, file), text);
   await write("package.json", '{ "private": true, "type": "module" }');
   await write("tsconfig.json", JSON.stringify({ compilerOptions: COMPILER_OPTIONS, include: ["*.ts"] }));
-  // Programs that pages use from a clone.
+  // Some pages run scripts from a clone.
   await symlink(join(ROOT, "scripts"), join(project.folder, "scripts"));
   for (const { snippets } of releases.flatMap(({ pages }) => pages))
     for (const snippet of snippets) await write(fileOf(snippet), reader.textOf(snippet));

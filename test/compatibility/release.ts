@@ -9,7 +9,7 @@ import { installPackage } from "../support/installed.ts";
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const execute = promisify(execFile);
 
-/** The libraries that the pages of the releases and the types of the package import. */
+/** Libraries imported by the releases' docs and the package's types. */
 const LIBRARIES = [
   ...["@types/node", "@types/react", "react", "vitest", "@opentelemetry/api"],
   ...[
@@ -25,7 +25,7 @@ const LIBRARIES = [
   ],
 ];
 
-/** A user's project after the upgrade: the packed package, and the aliases under the names of the first releases. */
+/** Creates an upgraded user project with the packed package and aliases for the earliest package names. */
 export async function upgradedProject(): Promise<{ folder: string } & AsyncDisposable> {
   const folder = await realpath(await mkdtemp(join(tmpdir(), "holdfast-upgraded-")));
   await installPackage(folder, LIBRARIES);

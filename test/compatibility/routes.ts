@@ -1,9 +1,7 @@
-/** A part of an OpenAPI document. */
 type Part = { readonly [key: string]: Part } | undefined;
 
 /**
- * What a client may rely on, a line for each fact: routes, their parameters, the fields of requests and of answers, and
- * the values of enumerations.
+ * Lists what clients can rely on, one fact per line: routes, parameters, request and response fields, and enum values.
  */
 export function factsOf(document: Part): Set<string> {
   const facts = new Set<string>();
@@ -44,7 +42,7 @@ export function factsOf(document: Part): Set<string> {
   return facts;
 }
 
-/** The fields that a request must have, such as `POST /v1/keys label`. */
+/** Lists required request fields, such as `POST /v1/keys label`. */
 export function requiredOf(document: Part): Set<string> {
   const required = new Set<string>();
   for (const [path, methods] of Object.entries(document?.paths ?? {}))

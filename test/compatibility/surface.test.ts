@@ -10,7 +10,7 @@ import { compareImports } from "./names-and-types.ts";
 import { upgradedProject } from "./release.ts";
 import { factsOf, requiredOf } from "./routes.ts";
 
-// Compares the packed package with each release, as it is in git. Whatever a release offered must still be there.
+// Checks that the packed package still offers everything in each release's Git commit.
 
 let project: Awaited<ReturnType<typeof upgradedProject>>;
 beforeAll(async () => {
@@ -24,7 +24,7 @@ const readAll = (pattern: string | string[], cwd: string) =>
     .map((file) => readFileSync(join(cwd, file), "utf8"))
     .join("\n");
 
-/** For each program. Reading them starts a process for each command, so all releases share one reading. */
+/** Each CLI's current calls. Shared across releases because listing them spawns a process per command. */
 const callsToday: Record<string, string[]> = {};
 
 const without = (all: Set<string>, others: Set<string>) => [...all].filter((line) => !others.has(line));
@@ -35,7 +35,7 @@ async function openApiOf(module: string) {
   return (await service.request("/openapi.json")).json();
 }
 
-// No release imported these names itself, but its `npm run tool -- aliases` packed them.
+// No release imported these names, but `npm run tool -- aliases` packed them.
 it.each(["memory", "idempotency", "idempotency/express", "idempotency/fastify"])(
   "@holdfast/%s still passes on the exports of the package",
   (path) => {
@@ -103,7 +103,7 @@ describe.each(RELEASES)("what release %s offered", { timeout: 180_000 }, (commit
   it("every npm script that its pages told operators to run is still there", () => {
     const pages = readAll("docs/{,guides/}service/{README,deploy,operations}.md", releaseSources(commit));
     const scriptsIn = (file: string) => JSON.parse(readFileSync(installed(file), "utf8")).scripts;
-    // Those of a clone, and of the project that `holdfast init` writes.
+    // Scripts from a clone and from the `holdfast init` template.
     const scripts = { ...scriptsIn("../package.json"), ...scriptsIn("template/package.json") };
     const named = [...pages.matchAll(/\bnpm run (?:-s )?([\w:]+)/g)].map(([, name = ""]) => name);
     expect(named.length).toBeGreaterThan(1);

@@ -14,12 +14,12 @@ import { upstashStore } from "../../packages/sdk/stores/upstash/index.ts";
 import { cronClient } from "../cron/client.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
 
-// A token with exactly the rights listed in docs/guides/stores.md. On the engine, it belongs to the user of the gateway.
+// Tests a token with exactly the permissions in docs/guides/stores.md, applied to the gateway's Redis user.
 
 const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 const documented =
   /^ACL SETUSER locks on >TOKEN (.+)$/m.exec(read("docs/guides/stores.md"))?.[1]?.split(" ") ?? [];
-/** What jobs need besides. */
+/** Additional permissions for jobs. */
 const ofJobs = /^(\+hsetnx .+)$/m.exec(read("docs/guides/cron.md"))?.[1]?.split(" ") ?? [];
 /** Commands that only the gateway and this test need. */
 const OWN = ["+acl", "+command", "+info"];
@@ -30,7 +30,7 @@ const stores: Record<string, (gateway: Gateway) => Store> = {
   upstashStore: ({ url }) => upstashStore(new Redis({ url, token: TOKEN, enableTelemetry: false })),
 };
 
-/** Uses each kind of lock and each script, with contention where that runs other commands. */
+/** Exercises every lock type and script, adding contention where it triggers other commands. */
 const uses: Record<string, (locks: Locks, name: string) => Promise<unknown>> = {
   mutex: async (locks, name) => {
     const lease = await locks.acquire(name, { lockDelayMs: 10 });
@@ -84,7 +84,7 @@ onRealEngine("a token with the documented rights", (f) => {
     it("every kind of lock works with the documented rights", async () => {
       await restrict(...documented);
       for (const [kind, use] of Object.entries(uses)) {
-        // Each use has its own client, which has to detect again what the server supports.
+        // Use a new client each time, so it has to redetect server capabilities.
         const used = use(createLocks({ store: storeOf(f.gateway) }), f.name());
         await used.catch((error) => expect.fail(`${kind}: ${error.stack}`));
       }
@@ -150,7 +150,7 @@ onRealEngine("a token with the documented rights", (f) => {
       await cron.history(job);
       await cron.status();
       await once(job, () => 1);
-      // A full history, so that its oldest runs are removed.
+      // Fill the history so the oldest runs get trimmed.
       const full = Array.from({ length: 200 }, (_, i) => ["1", `old-${i}`]).flat();
       await f.gateway.command("ZADD", `holdfast:{cron:${job}}:order`, ...full);
       await run("a");
@@ -169,7 +169,7 @@ it("the documentation lists exactly the commands that the scripts call", () => {
     cwd: new URL("../..", import.meta.url),
   });
   const calls = scripts.flatMap((script) => read(script).match(/redis\.p?call\([^,)]+/g) ?? []);
-  // The commands of a transaction are its caller's own.
+  // Transaction commands are supplied by the caller.
   const called = calls.filter((call) => call !== "redis.pcall(unpack(words");
   const commands = called.map((call) => /'([A-Z]+)'$/.exec(call)?.[1]?.toLowerCase() ?? call);
   const listed = [...documented.join(" ").matchAll(/\+(\w+)/g)].map(([, command]) => command);

@@ -105,7 +105,7 @@ onEveryEngine('request with release: "background"', (fixture) => {
 
   describe("in a Worker", () => {
     afterEach(() => vi.unstubAllGlobals());
-    /** Makes this process look like a Worker. Returns a function that begins its next request. */
+    /** Makes this process look like a Worker. The returned function starts the next request. */
     function becomeWorker(): () => void {
       let current = 0;
       class WebSocketPair {

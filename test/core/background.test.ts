@@ -6,8 +6,8 @@ import { createLocks, HoldfastError, type Store, systemClock } from "../../packa
 import { startVirtualTime } from "../support/virtual/time.ts";
 
 /**
- * Timers run in the `AsyncLocalStorage` context of the call that set them, as on every platform. Virtual time alone
- * would run them in the test's.
+ * Runs timers in the `AsyncLocalStorage` context that set them, as real platforms do. Virtual time would otherwise use
+ * the test's context.
  */
 const clock = {
   ...systemClock,
@@ -24,7 +24,7 @@ interface Tenant {
   readonly name: string;
 }
 
-/** Locks that several tenants share. Records the context of each request and event. */
+/** Locks shared by multiple tenants. Records each request's and event's context. */
 function shop() {
   const current = new AsyncLocalStorage<Tenant>();
   const tenant = () => current.getStore()?.name ?? "nobody";
@@ -51,7 +51,7 @@ function shop() {
     as: <T>(who: Tenant | string, work: () => T) =>
       current.run(typeof who === "string" ? { name: who } : who, work),
     lost,
-    /** The callers of a request or event, without repetitions. */
+    /** The distinct callers of a request or event. */
     of: (what: string) => [
       ...new Set([...requests, ...events].filter((entry) => entry.startsWith(`${what} by`))),
     ],

@@ -38,7 +38,7 @@ const RUNNING: Record<string, Call> = {
 onEveryEngine("close() while a function runs", (f) => {
   const isHeld = async (name: string) => (await f.client().locks.inspect(name)).held;
 
-  /** Resolves when the function has begun. It then runs until `finish` is called. */
+  /** Resolves once the callback starts. The callback runs until `finish` is called. */
   async function start(call: Call, locks: Locks, name: string) {
     const begun = Promise.withResolvers<AbortSignal>();
     const { promise: finished, resolve: finish } = Promise.withResolvers<void>();

@@ -52,7 +52,7 @@ onEveryEngine("close() of locks", (f) => {
   });
 
   it.each([1, 2])("releases a lease of %i names whose grant has just arrived", async (count) => {
-    // One of these calls of close() falls between the store's answer and the beginning of the lease.
+    // One of these close() calls lands between the store's response and the lease's creation.
     const closeAfter = async (microtasks: number) => {
       const name = f.name();
       const store = restStore(restOptions(f));

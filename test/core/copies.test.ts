@@ -6,7 +6,10 @@ import { releases } from "../support/releases.ts";
 
 const [first] = releases;
 
-/** Two copies of the package in one app, as with `import` beside `require`, or in two versions. */
+/**
+ * An app can load two copies of the package by using two versions or mixing `import` and `require`. Each copy has its
+ * own classes.
+ */
 const copies = {
   "another copy": async () => {
     vi.resetModules();
@@ -65,12 +68,10 @@ onEveryEngine("an app with two copies of the package", (f) => {
   });
 });
 
-// An app of ES modules with one module in CommonJS loads this package twice, each with its own classes.
-
-// A copy that was loaded under virtual time takes those clocks for the platform's. Later files must not get it.
+// A copy loaded under virtual time captures the fake clocks, so later files must not reuse it.
 afterAll(() => void vi.resetModules());
 
-/** A clustered database behind one address: it refuses scripts for several names. */
+/** Simulates a clustered database behind one URL, which rejects scripts that span multiple locks. */
 const divided: typeof globalThis.fetch = async (url, init) => {
   const [, , count, ...rest] = JSON.parse(String(init?.body)) as string[];
   const tags = rest.slice(0, Number(count)).map((key) => /\{.*?\}/.exec(key)?.[0]);

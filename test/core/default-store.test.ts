@@ -81,7 +81,7 @@ onEveryEngine("without a store", (f) => {
 });
 
 describe("a module is imported without secrets, and its first call says what is missing", () => {
-  /** Each creates a client, as the top of a module does, and returns its first call. */
+  /** Each entry creates a client, as top-level module code would, and returns its first call. */
   const modules: Record<string, () => () => Promise<unknown>> = {
     createLocks: () => createLocks().acquire.bind(null, "a"),
     createCron: () => createCron().run.bind(null, { job: "a", occurrence: "1" }, () => {}),

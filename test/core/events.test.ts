@@ -77,7 +77,7 @@ onEveryEngine("events", (f) => {
       timeout: ({ locks }) => locks.acquire(name, { waitMs: 50 + STALL_MS }),
       aborted: ({ locks }) => locks.acquire(name, { signal: AbortSignal.timeout(50 + STALL_MS) }),
       failed: (client) => {
-        // The first answer says that the name is busy. After that, the store refuses the token.
+        // The first response reports that the lock is held. Later requests are unauthorized.
         const when = (_: unknown, index: number) => index > 0;
         client.network.fail({ action: "status", status: 401, times: Number.POSITIVE_INFINITY, when });
         return client.locks.acquire(name);

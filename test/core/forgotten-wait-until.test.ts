@@ -15,9 +15,9 @@ afterEach(() => {
   warn.mockRestore();
 });
 
-/** Each warning appears once in a process, so each client has a name of its own for the public function. */
+/** Each warning appears once per process, so every client gets a unique factory name. */
 const newMaker = () => `createForgetful-${crypto.randomUUID()}`;
-/** Not those of locks that other tests of this process have left running. */
+/** Excludes warnings from locks that other tests left running. */
 const warnings = () =>
   warn.mock.calls.map(String).filter((text) => /^holdfast: create(Forgetful|Once|Cron)/.test(text));
 
@@ -30,7 +30,7 @@ onEveryEngine("on Lambda", (f) => {
   const createClient = (options: LocksOptions = {}) =>
     createLocksFor(newMaker(), { store: connect(), ...options });
 
-  /** Its queue entry is removed after the call has rejected. */
+  /** The queue entry is removed after the call rejects. */
   async function waitInVain(locks: ReturnType<typeof createClient>): Promise<void> {
     const [name, stop] = [f.name(), new AbortController()];
     await using _held = await f.client().locks.acquire(name);

@@ -1,10 +1,9 @@
-// `npm run dev`: `wrangler dev`, and the database of .dev.vars if that is on this machine. Its data ends with it.
+// Runs `wrangler dev` and, if .dev.vars points to a local database, starts one. Its data is lost on exit.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
 import { startGateway } from "holdfast/gateway";
 
-// Git ignores the file, so a clone of this project has none.
 if (!existsSync(".dev.vars")) {
   console.error("There is no .dev.vars. Copy .dev.vars.example to it, and fill in HOLDFAST_API_KEY.");
   process.exit(1);
@@ -14,7 +13,7 @@ const port = /^UPSTASH_REDIS_REST_URL="?http:\/\/(?:127\.0\.0\.1|localhost):(\d+
 const token = /^UPSTASH_REDIS_REST_TOKEN="?([^"\s]+)/m.exec(settings)?.[1];
 const gateway = port && token ? await startDatabase(Number(port), token) : undefined;
 
-// Ctrl-C reaches wrangler too. This process ends after it.
+// Ctrl-C also reaches wrangler, so wait for it to exit.
 process.on("SIGINT", () => {});
 const wrangler = spawn("wrangler", ["dev", ...process.argv.slice(2)], {
   stdio: "inherit",

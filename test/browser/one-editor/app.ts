@@ -2,20 +2,20 @@ import type { Browser, BrowserContext, Page } from "puppeteer-core";
 import { expect, vi } from "vitest";
 import { type AppProcess, startApp } from "../../platforms/site.ts";
 
-// The built examples/one-editor, as its one command starts it, and what a user does and sees there.
+// Helpers for starting the built examples/one-editor app and driving it as a user.
 
 const PATIENCE = { timeout: 40_000, interval: 50 };
 
-/** With a database of its own, whatever this process has in its variables. */
+/** Starts the app with its own database, regardless of this process's environment variables. */
 export function startOneEditor(): Promise<AppProcess> {
   return startApp("one-editor", process.execPath, ["server/main.ts"], { UPSTASH_REDIS_REST_URL: "" });
 }
 
-/** Somebody with a browser of their own. Each new tab hides their earlier ones. */
+/** A user with a separate browser context. Each new tab hides their earlier ones. */
 export async function userOf(browser: Browser, app: AppProcess, user: string) {
   const context: BrowserContext = await browser.createBrowserContext();
   return {
-    /** Opens the list, or a document. */
+    /** Opens a document, or the list by default. */
     async open(id = ""): Promise<Tab> {
       const page = await context.newPage();
       await page.goto(`${app.url}/?user=${user}#${id}`);
@@ -36,12 +36,12 @@ export class Tab {
     return this.#until(() => this.#text("[role=status]"), text);
   }
 
-  /** `""`: no failure is shown. */
+  /** Pass `""` to expect no failure. */
   showsFailure(text: string): Promise<void> {
     return this.#until(() => this.#text("[role=alert]"), text);
   }
 
-  /** `null`: the document has no badge. */
+  /** Pass `null` to expect no badge. */
   showsBadge(id: string, text: string | null): Promise<void> {
     return this.#until(() => this.#text(`a[href="#${id}"] .badge`), text);
   }

@@ -147,7 +147,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       for (const { waiter } of [closed, frozen, offline]) await waiter.says("You are editing.");
       for (const id of ids.slice(1)) await annsList.showsBadge(id, "Bob");
 
-      // By now the hidden tab has been hidden for longer than its lease.
+      // The tab has now been hidden for longer than its TTL.
       await annsList.showsBadge("release-notes", "You · 1 waiting");
       await hidden.editor.showsText("", "editable");
       await resume();

@@ -3,7 +3,7 @@ import { firefoxPath } from "../../../scripts/system-packages.ts";
 import { startFirefox } from "../../support/real-browsers.ts";
 import { startOneEditor, walkMainPath } from "./app.ts";
 
-// `npm test -- apps` installs Firefox, or reports that it cannot. With CI, a missing Firefox is a failure.
+// `npm test -- apps` tries to install Firefox. In CI, a missing browser is a failure.
 it.skipIf(firefoxPath() === null && !process.env.CI)(
   "the example editor in Firefox: two users wait, hand over and take over",
   { timeout: 240_000 },

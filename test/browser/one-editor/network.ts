@@ -4,7 +4,7 @@ import { serve } from "../../support/serve.ts";
 
 export type Network = Awaited<ReturnType<typeof startNetwork>>;
 
-/** One user's way to the app. It reports each text that the server has stored, even if its answer is then lost. */
+/** Proxies one user's requests. Reports each text the server stores, even if the response is lost. */
 export async function startNetwork(appUrl: string, onStored: (text: string) => void) {
   const connections = new Set<{ destroy(): void }>();
   let isOnline = true;
@@ -44,7 +44,7 @@ export async function startNetwork(appUrl: string, onStored: (text: string) => v
       isOnline = online;
       if (!online) for (const connection of connections) connection.destroy();
     },
-    /** Delays the answers to saves until the returned function is called. */
+    /** Delays save responses until the returned function is called. */
     holdAnswers(): () => void {
       const held: (() => void)[] = [];
       heldAnswers = held;

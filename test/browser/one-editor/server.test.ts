@@ -3,13 +3,13 @@ import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { startGateway } from "../../../packages/dev/gateway/index.ts";
 import { createClient } from "../../../packages/sdk/client/index.ts";
 
-// The server of examples/one-editor in this process, so that the test can hold back an answer of its database.
+// Runs the examples/one-editor server in-process so tests can delay a database response.
 
 const SERVER = new URL("../../../examples/one-editor/server/app.ts", import.meta.url).pathname;
 
 const stack = new AsyncDisposableStack();
 let app: Hono;
-/** Runs once, after the database has said who the holder's user is and before the server hears it. */
+/** Runs once, after the database looks up the holder's user but before the server gets the response. */
 let duringCheck: (() => Promise<void>) | undefined;
 
 beforeAll(async () => {

@@ -6,13 +6,13 @@ import { startOneEditor } from "./app.ts";
 import { startNetwork } from "./network.ts";
 import { Typist } from "./typist.ts";
 
-// Two users act at random in examples/one-editor. The judge is the words that they have typed. The seed fixes the
-// choices but not the timing, so a failure also prints the steps. HOLDFAST_PROPERTY_SEED=7 draws other ones.
+// Two users act randomly in examples/one-editor, and no typed word may be lost. The seed fixes choices but not timing,
+// so failures also print the steps. Set HOLDFAST_PROPERTY_SEED for different choices.
 
 const SEED = Number(process.env.HOLDFAST_PROPERTY_SEED ?? 1);
 const STEPS = 120;
 const DOCUMENTS = ["roadmap", "press-kit"];
-/** Users give text up rarely, so that drafts live long enough to be lost. Other buttons weigh 6. */
+/** Users rarely discard text, so drafts survive long enough to be lost. Other buttons have weight 6. */
 const WEIGHTS: Record<string, number> = { Discard: 1, Done: 2, Save: 4, "Save and hand over": 2 };
 const PATIENCE = { timeout: 20_000, interval: 25 };
 
@@ -33,7 +33,7 @@ it.skipIf(chromiumPath() === null && !process.env.CI)(
     const steps: string[] = [];
     onTestFailed(() => console.error(steps.join("\n")));
 
-    /** All that was typed, except what a user has given up. */
+    /** Every typed word that wasn't deliberately discarded. */
     let words: Word[] = [];
     const giveUp = (isMeant: (word: Word) => boolean) => {
       words = words.filter((word) => !isMeant(word));
@@ -67,7 +67,7 @@ it.skipIf(chromiumPath() === null && !process.env.CI)(
         giveUp(({ word }) => seen.conflicting.includes(word) && !seen.own.includes(word));
     }
 
-    /** A page may need a moment to learn of a change. A lost word never comes back. */
+    /** Retrying is safe: a page may lag briefly, but a lost word never reappears. */
     const judge = (user: Typist) =>
       vi.waitFor(async () => {
         expect(users.some(({ network }) => network.hasSaveAtServer())).toBe(false);
@@ -83,7 +83,7 @@ it.skipIf(chromiumPath() === null && !process.env.CI)(
         if (screen.label === "Saved") expect(screen.text, `what ${user.name} sees as saved`).toBe(stored);
       }, PATIENCE);
 
-    /** Otherwise most steps would meet a page that is still loading. */
+    /** Without this wait, most steps would hit a page that's still loading. */
     const settle = (user: Typist) =>
       vi.waitFor(async () => {
         const { banner, isEditable } = await user.look();
@@ -123,7 +123,7 @@ it.skipIf(chromiumPath() === null && !process.env.CI)(
     }
 
     for (let step = 1; step <= STEPS; step++) {
-      // Each step has its own source, so that a difference in timing does not shift all later choices.
+      // Seed each step separately so timing differences don't shift all later choices.
       const random = createRandom(SEED, `step ${step}`);
       const user = random.pick(users);
       await settle(user);

@@ -1,7 +1,7 @@
 import type { Page } from "puppeteer-core";
 import type { Network } from "./network.ts";
 
-/** A user who types only new words. Each act is one task of the page, so no render comes between. */
+/** A user who types unique words. Each action is one browser task, so renders can't interrupt it. */
 export class Typist {
   readonly name: string;
   readonly page: Page;
@@ -32,7 +32,7 @@ export class Typist {
     });
   }
 
-  /** Returns the word, unless the text was read-only. */
+  /** Returns the typed word, unless the editor was read-only. */
   async type(): Promise<string | undefined> {
     const word = `<${this.name}${++this.#words}>`;
     const isTyped = await this.page.$eval(
@@ -47,7 +47,7 @@ export class Typist {
     return isTyped ? word : undefined;
   }
 
-  /** Returns the texts that the user saw at the click, unless the button was gone or disabled. */
+  /** Returns the text visible when the button was clicked, unless it was missing or disabled. */
   click(label: string): Promise<{ own: string; conflicting: string } | undefined> {
     return this.page.evaluate((label) => {
       const buttons = [...document.querySelectorAll<HTMLElement>("button:enabled")];

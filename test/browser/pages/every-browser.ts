@@ -1,7 +1,7 @@
 import { createClient, keepInPage } from "../../../packages/sdk/client/index.ts";
 import { createLockManager } from "../../../packages/sdk/web-locks/index.ts";
 
-// A page with two clients, whose calls return at once. The test then reads what has become of each name.
+// A page with two clients. Calls return immediately, and the test polls each lock's state.
 
 const { service = "", key = "" } = Object.fromEntries(new URLSearchParams(location.search));
 const connect = () => createClient({ url: service, getToken: async () => key });
@@ -15,7 +15,6 @@ const releases = new Map<string, () => unknown>();
 
 const page = {
   state: (name: string) => states.get(name),
-  /** Waits for the lock, and keeps it. */
   acquire(name: string, { ttlMs = TTL_MS, client = "first" as keyof typeof clients } = {}): void {
     const onPlace = () => void states.set(name, "queued");
     clients[client].acquire(name, { ttlMs, waitMs: Number.POSITIVE_INFINITY, onPlace }).then(
@@ -28,7 +27,7 @@ const page = {
       (error) => states.set(name, String(error)),
     );
   },
-  /** The same as a Web Lock. */
+  /** Like `acquire`, but uses the Web Locks API. */
   request(name: string, options: { ifAvailable?: boolean } = {}): void {
     states.set(name, "waiting");
     createLockManager(clients.first, { ttlMs: TTL_MS })
@@ -45,8 +44,8 @@ const page = {
   },
   release: (name: string): void => void releases.get(name)?.(),
   /**
-   * Makes each request of the closing page take a while. Firefox stops a script shortly after it has begun to close the
-   * tab, so it then stops the client, and not only by chance.
+   * Slows requests while the page closes. Firefox stops scripts shortly after a tab starts closing, and the delay makes
+   * it interrupt the client reliably.
    */
   sendSlowly(): void {
     const { stringify } = JSON;

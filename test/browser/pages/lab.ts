@@ -10,7 +10,7 @@ import {
 } from "../../../packages/sdk/client/react/index.ts";
 import { createLockManager } from "../../../packages/sdk/web-locks/index.ts";
 
-// A page of the user "ann", with each way to keep a lease.
+// A page for user "ann" that exercises every way to keep a lease.
 
 const query = new URLSearchParams(location.search);
 const client = createClient({
@@ -29,13 +29,12 @@ function Editor({ name, options }: { name: string; options: UseLockOptions }) {
 const lab = {
   client,
   lock: undefined as UseLock | undefined,
-  /** Each status that the hook has rendered. */
   statuses: new Set<string>(),
   /** For each call of `onIdle`, whether the lease was still held. */
   saves: [] as boolean[],
-  /** The names of the leases that were lost, other than that of the hook. */
+  /** Names of lost leases, excluding the hook's. */
   lost: [] as string[],
-  /** Renders `useLock`, and returns the status that the page shows right after that. */
+  /** Renders `useLock` and returns the status shown immediately afterward. */
   render(name: string, options: UseLockOptions = {}, mode: "visible" | "hidden" = "visible"): string {
     const activity = createElement(Activity, { mode, children: createElement(Editor, { name, options }) });
     flushSync(() =>
@@ -44,7 +43,7 @@ const lab = {
     return lab.shown();
   },
   shown: (): string => document.getElementById("root")?.textContent ?? "",
-  /** Keeps three names: with the hook, with `keepInPage`, and as a Web Lock. */
+  /** Holds three locks: through the hook, `keepInPage`, and a Web Lock. */
   async keepAll([hooked, kept, requested]: readonly [string, string, string], ttlMs: number): Promise<void> {
     lab.render(hooked, { ttlMs });
     const lease = await client.acquire(kept, { ttlMs });
@@ -57,7 +56,7 @@ const lab = {
         .catch(() => lab.lost.push(requested));
     });
   },
-  /** How long the browser has not run an ordinary interval of 100 ms. */
+  /** Time since the browser last ran an ordinary 100 ms interval. */
   throttledMs: (): number => Date.now() - tickedAt,
 };
 export type Lab = typeof lab;

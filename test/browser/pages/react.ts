@@ -3,7 +3,7 @@ import { createRoot } from "react-dom/client";
 import { createClient } from "../../../packages/sdk/client/index.ts";
 import { LocksProvider, useLock } from "../../../packages/sdk/client/react/index.ts";
 
-// A component with a lock, in StrictMode, which the test controls.
+// A test-controlled component that calls `useLock` in StrictMode.
 
 const {
   service = "",

@@ -1,18 +1,18 @@
 import { createClient, watchWorker } from "../../../packages/sdk/client/index.ts";
 import type { Lease } from "../../../packages/sdk/core/index.ts";
 
-// A page that the test controls. It acquires locks and reports their state.
+// A test-controlled page that acquires locks and reports their state.
 
 const { service, key, ...more } = Object.fromEntries(new URLSearchParams(location.search));
 
 const client = createClient({
   url: service ?? "",
-  // As applications have it.
+  // Uses `getToken`, like real applications.
   getToken: async () => key ?? "",
   ...(more.keep !== undefined && { releaseOnPageHide: false }),
 });
 const leases = new Map<string, Lease>();
-// Chromium's driver loses pages that return from the back/forward cache, so the page reports to the server.
+// Chromium's driver loses pages restored from the back/forward cache, so report to the server instead.
 addEventListener("pageshow", ({ persisted }) => {
   const stateOf = (lease: Lease) =>
     lease.signal.aborted ? `lost: ${lease.signal.reason.reason}` : `${lease.remainingMs() > 0}`;
@@ -25,9 +25,9 @@ addEventListener("pageshow", ({ persisted }) => {
 
 export interface Tab {
   take(name: string, options?: object): Promise<void>;
-  /** Waits as long as it takes. */
+  /** Waits for the lock indefinitely. */
   want(name: string): Promise<void>;
-  /** A worker of this page acquires the name. `terminate` ends it. */
+  /** Acquires the lock in a worker, which `terminate` stops. */
   startWorker(name: string, wanted?: string): Promise<void>;
   terminate(): void;
 }

@@ -1,6 +1,6 @@
 import { createClient } from "../../../packages/sdk/client/index.ts";
 
-// A worker that holds one lock and waits for another until it is ended.
+// A worker that holds one lock and waits for another until terminated.
 
 addEventListener("message", async ({ data: { service, key, port, name, wanted } }) => {
   try {

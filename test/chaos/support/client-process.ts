@@ -12,17 +12,17 @@ import type { ClientCalls } from "./client-program.ts";
 const PROGRAM = new URL("client-program.ts", import.meta.url);
 const run = promisify(execFile);
 
-/** A client in its own process. Requests that it gets while it is frozen are executed when it resumes. */
+/** A client in its own process. Requests received while frozen run when it resumes. */
 export interface ClientProcess extends AsyncDisposable {
   readonly ask: Remote<ClientCalls>["call"];
-  /** Kills it immediately. Resolves when it has ended. */
+  /** Kills the process immediately and waits for it to exit. */
   kill(): Promise<void>;
-  /** Freezes it immediately. Resolves when it has stopped. */
+  /** Freezes the process immediately and waits until it's stopped. */
   freeze(): Promise<void>;
   thaw(): void;
 }
 
-/** @param url - The URL of the gateway. */
+/** @param url - The gateway's URL. */
 export async function startClientProcess(url: string): Promise<ClientProcess> {
   const folder = await mkdtemp(join(tmpdir(), "holdfast-client-"));
   const remote = await startRemote<ClientCalls>(PROGRAM, "the client", {
@@ -30,7 +30,7 @@ export async function startClientProcess(url: string): Promise<ClientProcess> {
     cwd: folder,
   });
   const { pid } = remote;
-  // Even if it is frozen, it must not outlive the tests.
+  // The process must not outlive the tests, even when frozen.
   const reaper = startReaper(folder);
   reaper.watch(pid);
 
@@ -50,7 +50,7 @@ export async function startClientProcess(url: string): Promise<ClientProcess> {
   return {
     ask(name, ...args) {
       const answer = remote.call(name, ...args);
-      // Nothing waits for the request of a killed process.
+      // Nothing awaits requests to a killed process.
       answer.catch(() => {});
       return answer;
     },

@@ -1,4 +1,4 @@
-// The program of a client process: see client-process.ts. Its arguments are the gateway's URL and token.
+// The process that client-process.ts starts. Takes the gateway's URL and token as arguments.
 import {
   type AcquireOptions,
   createGuard,
@@ -20,13 +20,13 @@ const calls = {
     return { fence: lease.fence };
   },
   look: () => ({ aborted: lease.signal.aborted, remainingMs: lease.remainingMs() }),
-  /** Writes without a look at the lease, like code that has checked it just before. */
+  /** Writes without checking the lease, like code that has just checked it. */
   write: async (key: string, value: string) => (await guard.set(key, value, { fence: lease.fence })).outcome,
   release: () => lease.release(),
 };
 
 export type ClientCalls = typeof calls;
 
-// Loads and connects everything before the time of a lease starts.
+// Load and connect everything before any lease starts counting down.
 await locks.inspect("warm");
 serve(calls, async () => {});

@@ -6,18 +6,18 @@ import {
   type Locks,
 } from "../../../packages/sdk/core/index.ts";
 
-/** When a client relied on a lease, by the machine's clock, which all processes share. */
+/** A period when a client relied on a lease. All processes share the machine's clock. */
 interface Hold {
   readonly fence: number;
   readonly from: number;
   readonly until: number;
 }
 
-/** Records when the holders of one name relied on their leases. */
+/** Records when one lock's holders relied on their leases. */
 export class Holds {
   readonly all: Hold[] = [];
 
-  /** Records the time while `work` runs, but not beyond the end of the lease. */
+  /** Records the period while `work` runs, capped at the lease's expiration. */
   async during<T>(lease: Lease, work: () => Promise<T>): Promise<T> {
     const from = Date.now();
     try {
@@ -36,20 +36,20 @@ export class Holds {
   }
 }
 
-/** Clients that acquire a name again and again, until they are stopped. */
+/** Clients that repeatedly acquire a lock until stopped. */
 export interface Load extends AsyncDisposable {
   readonly holds: Holds;
-  /** The codes of all errors, in order. */
+  /** All error codes, in order. */
   readonly failures: readonly string[];
-  /** Resolves after this many more grants. */
+  /** Resolves after this many more acquisitions. */
   more(grants: number): Promise<void>;
-  /** Waits for all clients to finish. Rejects if one got an error from outside the library. */
+  /** Waits for all clients to finish. Rejects if any got a non-Holdfast error. */
   stop(): Promise<void>;
 }
 
 const PATIENCE = { timeout: 15_000, interval: 2 };
 
-/** @param work - What each holder does. By default it pauses, so that others find the lock busy. */
+/** @param work - What each holder does. Defaults to a short sleep that creates contention. */
 export function startLoad(
   clients: readonly { readonly locks: Locks }[],
   name: string,

@@ -12,18 +12,17 @@ import {
 import { TOKEN } from "../../support/fixture.ts";
 import { startTcpProxy, type TcpProxy } from "../../support/tcp-proxy.ts";
 
-/** `client → toGateway → gateway → redis-server`: real processes for one test alone. */
+/** `client → toGateway → gateway → redis-server`: real processes dedicated to one test. */
 export interface Scene extends AsyncDisposable {
   readonly server: RedisServer;
-  /** Where clients reach the gateway. */
+  /** The gateway URL for clients. */
   readonly url: string;
-  /** Between the clients and the gateway. */
   readonly toGateway: TcpProxy;
   /** A direct connection to redis-server, which reconnects after a restart. */
   readonly redis: Redis;
-  /** A store that shares nothing with others. */
+  /** Creates an independent store. */
   store(options?: Pick<RestStoreOptions, "fetch">): Store;
-  /** A client with a store of its own. */
+  /** Creates a client with its own store. */
   client(options?: Pick<RestStoreOptions, "fetch">): { locks: Locks; events: readonly LockEvent[] };
 }
 
@@ -35,7 +34,7 @@ export async function startScene(redisArgs: readonly string[] = []): Promise<Sce
   stack.defer(() => gateway.close());
   const toGateway = stack.use(await startTcpProxy(gateway.port));
   const redis = new Redis({ port: server.port, retryStrategy: () => 20, maxRetriesPerRequest: null });
-  // The server stops several times. What matters is that it comes back.
+  // Connection errors are expected because tests stop the server.
   redis.on("error", () => {});
   stack.defer(() => redis.disconnect());
   const url = `http://127.0.0.1:${toGateway.port}`;

@@ -6,7 +6,7 @@ import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 
 // A process has about a thousand file descriptors, and each open request uses one.
 
-/** Counts the requests about names that begin with `prefix`, and how many are open at a time. */
+/** Counts total and concurrent requests for locks starting with `prefix`. */
 function countRequests(prefix: string) {
   const platform = globalThis.fetch;
   const count = { open: 0, most: 0, requests: 0 };
@@ -45,7 +45,7 @@ onEveryEngine("1,500 calls at once", (fixture) => {
       if (fixture.gateway.url.includes("virtual"))
         expect(fences, "later calls have greater tokens").toEqual([...fences].sort((a, b) => a - b));
       await Promise.all(leases.map((lease) => lease.release()));
-      // 32, and one more whenever no answer has come for 100 ms.
+      // The limit is 32, plus one for every 100 ms without a response.
       expect(count.most).toBeLessThan(64);
       expect(count.requests).toBeLessThan(500);
     } finally {

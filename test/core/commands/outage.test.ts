@@ -6,7 +6,7 @@ import { onEveryEngine } from "../../support/fixture.ts";
 const ALWAYS = Number.POSITIVE_INFINITY;
 const QUOTA = "ERR max requests limit exceeded. Limit: 500000, Usage: 500000.";
 
-/** Each returns a call about the name, after what it needs has been set up. */
+/** Each entry does its setup and returns the call to test. */
 const calls: Record<string, (locks: Locks, name: string) => Promise<() => Promise<unknown>>> = {
   acquire: async (locks, name) => () => locks.acquire(name),
   tryAcquire: async (locks, name) => () => locks.tryAcquire(name),

@@ -6,7 +6,7 @@ import { STALL_MS } from "../../support/stalls.ts";
 
 const WAIT_MS = 100 + STALL_MS;
 
-// However a call fails, its stack trace must name the line that made the call.
+// Every failed call's stack trace must include the call site.
 
 type Call = (locks: Locks, name: string) => Promise<unknown>;
 
@@ -21,7 +21,6 @@ const acquires: Record<string, Call> = {
     locks.readWrite(name).read.request({ waitMs: WAIT_MS }, () => {}),
 };
 
-/** Each way in which a call can fail, with its error code. */
 const failures: Record<
   string,
   [code: string, prepare: (client: Client, fixture: Fixture, name: string) => unknown]
@@ -46,7 +45,7 @@ function status(network: Client["network"], code: number, error = "ERR refused")
   always(network, { action: "status", status: code, error });
 }
 
-/** The error of the call, whose stack must have this function. */
+/** Returns the call's error, whose stack must include this function. */
 async function errorOfThisLine(call: Call, locks: Locks, name: string): Promise<Error & { code?: string }> {
   async function lineThatCalls() {
     await call(locks, name);

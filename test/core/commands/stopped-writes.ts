@@ -1,11 +1,11 @@
 import type { Fixture } from "../../support/fixture.ts";
 
-/** Chooses the request whose script is stopped. */
+/** Selects the request whose script is interrupted. */
 type IsTarget = (commands: readonly (readonly string[])[]) => boolean;
 
 /**
- * Runs the scene with a script that is stopped after 0, 1, 2 … commands. Returns the number of those points, and the
- * different outcomes of the scene.
+ * Runs the scenario, interrupting a script after 0, 1, 2 … commands. Returns the number of interruption points and the
+ * distinct outcomes.
  */
 export async function atEveryPoint<T>(
   { gateway: { faults } }: Fixture,
@@ -20,7 +20,6 @@ export async function atEveryPoint<T>(
   }
 }
 
-/** Returns "written", or the code of the call's error. */
 export function outcomeOf(call: Promise<unknown>): Promise<string> {
   return call.then(
     () => "written",

@@ -9,7 +9,7 @@ import { everyPage, listPages } from "../../support/pages.ts";
 import { STALL_MS } from "../../support/stalls.ts";
 import { eventually } from "../waiting/queue.ts";
 
-// A database that holds every script to the keys it names: no script may scan, or look at what it finds.
+// Tests a database that restricts scripts to their declared keys, so they can't scan or read keys they discover.
 
 const token = "token";
 const stores: Record<string, (url: string) => Store> = {
@@ -42,7 +42,7 @@ describe.each(Object.entries(stores))("strict key locking, over %s", (kind, stor
   });
 });
 
-/** A network that counts how often the database refused a key. The store would then go on without key locking. */
+/** Counts rejected keys, since a rejection would make the store continue without key locking. */
 function countingRefusals() {
   let refused = 0;
   const fetch: typeof globalThis.fetch = async (url, init) => {

@@ -15,21 +15,21 @@ import { eventually, PATIENCE, restOptions } from "../waiting/queue.ts";
 
 let namespaces = 0;
 
-/** A namespace of its own, and what a survey of it shows. */
+/** Creates a fresh namespace and helpers to survey it. */
 function inNewNamespace(fixture: Fixture) {
   const namespace = `survey-${++namespaces}`;
   const network = faultyFetch();
   const store = restStore({ ...restOptions(fixture), fetch: network.fetch });
   async function all(options: SurveyOptions = {}): Promise<SurveyedLock[]> {
     const pages = await everyPage((from) => survey(store, namespace, { ...options, ...from }));
-    // A lock may be on two pages.
+    // A lock can appear on two pages.
     const found = new Map(pages.flat().map((lock) => [lock.name, lock]));
     return [...found.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
   }
   return { namespace, network, store, all, locks: fixture.client({ namespace }).locks };
 }
 
-/** What the records of a namespace say as texts. */
+/** Parses a namespace's raw lock records. */
 async function readRecords({ gateway }: Fixture, namespace: string, now: number) {
   const keys = (await gateway.command("KEYS", recordPattern(namespace))) as string[];
   const texts = (await gateway.command("MGET", ...keys)) as (string | null)[];
@@ -80,7 +80,7 @@ onEveryEngine("survey", (fixture) => {
       } = seen.find((lock) => lock.name === name) as SurveyedLock;
       expect({ name, ...said }).toMatchObject(same);
       expect(waitingSince === undefined).toBe(same.waiting === 0);
-      // The one that ends first of a dozen is beside the record.
+      // Of the pool's dozen holders, the first to expire is stored outside the record.
       if (name !== "pool")
         expect([holder?.expiresAt, holder?.metadata]).toEqual([other?.expiresAt, other?.metadata]);
     }
@@ -96,7 +96,7 @@ onEveryEngine("survey", (fixture) => {
       await locks.acquire("mutex", { ttlMs: 1000 }),
       await semaphore.acquire({ weight: 2, ttlMs: 1000 }),
     ];
-    // Its keys as they are, with no waiter that looks.
+    // Read the raw keys, with no waiter polling them.
     const records = () =>
       Promise.all(["mutex", "pool"].map((name) => fixture.gateway.command("GET", `${namespace}:{${name}}`)));
     const before = await records();
@@ -121,7 +121,7 @@ onEveryEngine("survey", (fixture) => {
     const first = await survey(store, namespace, { limit: 20 });
     expect(network.requests).toHaveLength(1);
     expect(first.cursor).toBeDefined();
-    // The server gives some more where its table of keys is being moved.
+    // The server can return extra keys while rehashing.
     expect(first.locks.length).toBeLessThan(60);
     expect(namesOf(await all({ prefix: "job:1" }))).toEqual(names.filter((name) => name.startsWith("job:1")));
   });

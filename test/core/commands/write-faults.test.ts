@@ -4,7 +4,7 @@ import type { Locks } from "../../../packages/sdk/core/index.ts";
 import { type Client, onEveryEngine } from "../../support/fixture.ts";
 import { atEveryPoint, outcomeOf } from "./stopped-writes.ts";
 
-// What `update` and `transaction` both promise under faults. Their folders have what only one of them promises.
+// Tests the fault guarantees shared by `update` and `transaction`. Their own folders cover the rest.
 
 interface Write {
   readonly locks: Locks;
@@ -20,7 +20,7 @@ interface Writer {
   readonly lockCount: number;
   /** Writes "mine" to a key that does not exist. */
   write(write: Write): Promise<unknown>;
-  /** What the key holds after each of the write's commands. */
+  /** The key's value after each write command. */
   readonly values: readonly string[];
 }
 
@@ -37,7 +37,7 @@ const update: Writer = {
   values: ["mine"],
 };
 
-/** It appends, so the key shows which writes ran, and how often. */
+/** Appends, so the value shows which writes ran and how often. */
 const transaction = (lockCount: number): Writer => ({
   title: `a transaction with ${lockCount} locks`,
   lockCount,
@@ -57,12 +57,12 @@ const transaction = (lockCount: number): Writer => ({
 const isWrite = (commands: readonly (readonly string[])[]) =>
   commands.flat().some((word) => word === "mine" || word === "APPEND");
 
-/** The beginning of the keys whose writes `changingWrite` changes. */
+/** Prefix of the keys whose writes `changingWrite` intercepts. */
 const VICTIM = "victim-";
 const TOO_LARGE = "ERR max request size exceeded. Limit: 10485760 bytes, Actual: 12000091 bytes";
 const USED_UP = "ERR max requests limit exceeded. Limit: 500000, Usage: 500000";
 
-/** What the network makes of a request. `send` passes it on to the database. */
+/** Intercepts a request. `send` forwards it to the database. */
 type Change = (send: () => Promise<Response>) => Promise<Response>;
 
 const breakOff: Change = () => Promise.reject(new TypeError("fetch failed"));
@@ -85,7 +85,7 @@ for (const { title, lockCount, write, values } of [update, transaction(1), trans
       return { names, key: fixture.name() };
     }
 
-    /** A client whose server has the scripts. */
+    /** A client with the scripts already loaded. */
     async function client(fetch?: typeof globalThis.fetch): Promise<Client> {
       const warm = fixture.client(fetch && { fetch });
       await write({ locks: warm.locks, ...scene() });
@@ -137,7 +137,7 @@ for (const { title, lockCount, write, values } of [update, transaction(1), trans
       },
     );
 
-    /** A network that runs `change` on the first request with the write, and `later` on its repetitions. */
+    /** A `fetch` that applies `change` to the first write request and `later` to its retries. */
     function changingWrite(change: Change, later: Change = (send) => send()): typeof fetch {
       let count = 0;
       return (url, init) => {
@@ -209,7 +209,7 @@ for (const { title, lockCount, write, values } of [update, transaction(1), trans
         if (!body.includes(":receipt:") || !body.includes(VICTIM)) return fetch(url, init);
         if (isUsedUp) return Response.json({ error: USED_UP }, { status: 400 });
         const response = await fetch(url, init);
-        // The first writes keep all connections busy, so that the others share a request.
+        // The first writes occupy every connection, so the rest are pipelined.
         if (!String(url).endsWith("/pipeline")) return hasShared.then(() => response);
         isUsedUp = true;
         noteShared();

@@ -9,7 +9,6 @@ export const ALWAYS = { times: Number.POSITIVE_INFINITY };
 export const QUOTA = "ERR max requests limit exceeded. Limit: 500000, Usage: 500000";
 export const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Replaces `console.warn` with a spy in each test of the file. */
 export function captureWarnings(): void {
   beforeEach(() => {
     const warn = vi.spyOn(console, "warn").mockImplementation(() => {});

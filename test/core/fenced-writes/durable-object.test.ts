@@ -4,7 +4,7 @@ import { documented } from "../../../tools/support/markdown.ts";
 
 const [shown = ""] = documented("guides/fenced-writes.md", "js");
 
-/** The class from the documentation, over HTTP: `POST /<method>/<id>` with the arguments as JSON. */
+/** Exposes the documented class as `POST /<method>/<id>` with JSON arguments. */
 const worker = `${shown}
 export default {
   async fetch(request, env) {

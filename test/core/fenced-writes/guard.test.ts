@@ -6,7 +6,7 @@ import { documented } from "../../../tools/support/markdown.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "../../support/fixture.ts";
 import { lastRequest } from "../waiting/queue.ts";
 
-/** Locks and a guard, as in a process of their own. */
+/** Creates locks and a guard that simulate a separate process. */
 function writer(f: Fixture) {
   const network = faultyFetch();
   const store = restStore({ url: f.gateway.url, token: TOKEN, fetch: network.fetch, timeoutMs: 2000 });
@@ -24,7 +24,7 @@ onEveryEngine("fenced writes: guard", (f) => {
       outcome: "written",
       fence: old.fence,
     });
-    // The pause: no timer of the first holder runs, its lease is not renewed, and it is not notified.
+    // Simulate a pause: the first holder gets no timers, renewals, or notifications.
     const lease = await next.locks.acquire(name);
     expect(await next.guard.set(key, "new", { fence: lease.fence })).toMatchObject({ outcome: "written" });
 
@@ -209,7 +209,7 @@ onEveryEngine("fenced writes: keys with other data", (f) => {
 const [table = "", update = "", upsert = ""] = documented("guides/fenced-writes.md", "sql");
 
 onEveryEngine("fenced writes: the SQL from the documentation", (f) => {
-  /** A table, its two ways to write, and two holders of one lock: one that was paused, and its successor. */
+  /** Sets up a table, two ways to write to it, a paused lock holder, and its successor. */
   async function scene() {
     const db = new DatabaseSync(":memory:");
     db.exec(table);

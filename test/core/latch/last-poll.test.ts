@@ -6,7 +6,7 @@ import { connect, settled } from "../../stopped-scripts/cast.ts";
 it("a wait without notifications polls once more before it times out", async () => {
   const simulation = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
   const [waiter, counter] = [simulation.addClient("waiter"), simulation.addClient("counter")];
-  // With so much missing, the next regular poll would come after the end of the wait.
+  // With a count this high, the next regular poll would come after the wait times out.
   const options = { count: 100 };
   const waiting = connect(waiter, false).latch("ready", options).wait({ waitMs: 1000 });
   const opening = sleep(counter.clock, 400).then(() =>

@@ -2,9 +2,9 @@ import { pages } from "holdfast/dashboard";
 import { lockService, optionsFromVariables, Problem, type ServiceVariables } from "holdfast/hono";
 import { type ExecutionContext, Hono } from "hono";
 
-/** The variables of wrangler.jsonc, `wrangler secret put` and `.dev.vars`. The first response names missing ones. */
+/** Variables from wrangler.jsonc, `wrangler secret put`, and `.dev.vars`. The first response lists missing ones. */
 export interface Bindings extends ServiceVariables {
-  /** The dashboard's files. */
+  /** The dashboard's static files. */
   readonly ASSETS: { fetch(request: Request): Promise<Response> };
 }
 
@@ -25,7 +25,7 @@ app.notFound(() => new Problem("not-found", "GET /openapi.json lists all routes.
 
 export default {
   fetch: app.fetch,
-  /** Alerts are checked in the background of requests. With a cron trigger, they are also checked without requests. */
+  /** Requests check alerts in the background. A cron trigger also checks them when there's no traffic. */
   async scheduled(_event: unknown, env: Bindings, context: ExecutionContext): Promise<void> {
     await app.request("/healthz", undefined, env, context);
   },

@@ -1,11 +1,11 @@
 import { type Clock, type Store, systemClock } from "holdfast";
 
-/** A process that can be paused and killed. Its client gets this clock and this store, and notices nothing else. */
+/** A simulated process that can be paused or killed. It affects its client only through `clock` and `store`. */
 export interface Machine {
   readonly clock: Clock;
   readonly store: Store;
   sleep(ms: number): Promise<void>;
-  /** Holds back its timers, requests and replies. Resolves when it runs again. */
+  /** Suspends timers, requests, and responses. Resolves when the process resumes. */
   pause(ms: number): Promise<void>;
   kill(): void;
 }

@@ -3,13 +3,13 @@ import { memoryStore } from "holdfast/memory";
 import { reactive } from "vue";
 import { createMachine, type Machine } from "./machine.ts";
 
-// Clients take turns at one invoice, with the real library. What the page shows of the lock comes from `inspect`.
+// Clients compete for one invoice using the real library. The displayed lock state comes from `inspect`.
 
 const LOCK = "invoice:42";
 export const TTL_MS = 4000;
 const WORK_MS = 2500;
 const REST_MS = 600;
-/** Longer than a lease, so that another client has the lock when the paused one writes. */
+/** Exceeds the TTL, so another client holds the lock when the paused one writes. */
 const PAUSE_MS = 6000;
 const MAX_CLIENTS = 6;
 const LOG_LINES = 6;
@@ -30,7 +30,7 @@ export function createScene() {
   });
   let clients = 0;
   let lines = 0;
-  /** The client that began to work last. The view learns of a handover a moment later. */
+  /** The client that most recently started working. The view lags slightly behind handovers. */
   let working = "";
 
   function say(text: string, tone: Tone = "plain"): void {
@@ -44,7 +44,7 @@ export function createScene() {
       working = name;
       await guard.get(LOCK, { fence });
       await sleep(WORK_MS);
-      // Without the signal of the lease, which would stop a late write before it reaches the guard.
+      // Omit the lease's signal, which would stop a stale write before it reaches the guard.
       const { outcome } = await guard.set(LOCK, name, { fence });
       if (outcome === "stale")
         return say(`${name} writes too late, and is refused: its token is old.`, "refused");
@@ -103,7 +103,7 @@ export function createScene() {
     machines.delete(name);
   }
 
-  /** Starts three clients. Returns the function that ends all. */
+  /** Starts three clients and returns a cleanup function. */
   function start(): () => void {
     for (let i = 0; i < 3; i++) addClient();
     const looking = setInterval(look, 100);

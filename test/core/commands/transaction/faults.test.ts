@@ -4,11 +4,11 @@ import type { RedisCommand } from "../../../../packages/sdk/core/index.ts";
 import { type Client, onEveryEngine } from "../../../support/fixture.ts";
 import { atEveryPoint, outcomeOf } from "../stopped-writes.ts";
 
-// ../write-faults.test.ts has the promises that `update` and `transaction` share.
+// ../write-faults.test.ts covers the guarantees shared by `update` and `transaction`.
 
 const isCommit = (commands: readonly (readonly string[])[]) => commands.flat().includes("APPEND");
 
-/** Appends each letter with a command of its own, so the key shows which writes ran, and how often. */
+/** Appends each letter separately, so the value shows which writes ran and how often. */
 const append = (key: string, letters = "abc"): RedisCommand[] =>
   [...letters].map((one) => ["APPEND", key, one]);
 
@@ -25,7 +25,7 @@ for (const lockCount of [1, 2])
       for (const name of names) expect((await fixture.client().locks.inspect(name)).holders).toEqual([]);
     }
 
-    /** A client whose server has the scripts. */
+    /** A client with the scripts already loaded. */
     async function client(fetch?: typeof globalThis.fetch): Promise<Client> {
       const warm = fixture.client(fetch && { fetch });
       const { names, key } = scene();

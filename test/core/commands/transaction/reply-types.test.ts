@@ -8,7 +8,7 @@ import type {
 } from "../../../../packages/sdk/core/index.ts";
 import { onRealEngine } from "../../../support/fixture.ts";
 
-// The type check of the repository tests the types, and the server the values beside them.
+// The type checker verifies the types, and the server verifies the values.
 
 onRealEngine("the replies of a transaction", (fixture) => {
   it("have the types that their commands give", async () => {

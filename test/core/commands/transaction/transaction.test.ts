@@ -12,7 +12,7 @@ import {
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
 import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
 
-/** Each account is a hash, and has the lock of its name. */
+/** Each account is a hash, protected by a lock of the same name. */
 function transfer(locks: Locks, from: string, to: string, amount: number) {
   return locks.transaction([from, to], [["HGET", from, "funds"]], ([funds]) => {
     if (Number(funds) < amount) return;
@@ -233,7 +233,7 @@ onEveryEngine("transaction", (fixture) => {
       if (!info || name === "PUBLISH" || name === "TIME") continue;
       const [, ownArity, flags] = info;
       expect([name, Math.abs(arity), isRead]).toEqual([name, Math.abs(ownArity), !flags.includes("write")]);
-      // The words are numbers, since some commands count their keys.
+      // Use numeric arguments because some commands take a key count.
       const length = ownArity > 0 ? ownArity : Math.max(-ownArity, 7);
       const words = Array.from({ length }, (_, at) => (at === 0 ? name : String(at + 1)));
       const keys = ((await redis("COMMAND", "GETKEYS", ...words)) as string[]).sort();
@@ -243,7 +243,7 @@ onEveryEngine("transaction", (fixture) => {
     expect(compared).toBeGreaterThan(120);
   });
 
-  // The servers of the tests have no JSON, and not all of them have the others.
+  // The test servers lack the JSON commands, and some lack the others.
   it.each([
     ["HSETEX k1 EX 5 FIELDS 1 a b", "write"],
     ["HGETDEL k1 FIELDS 1 a", "write"],

@@ -4,11 +4,11 @@ import { parseBatch } from "../../../../packages/sdk/core/commands/batch.ts";
 import { WRITE_SYNTAX } from "../../../../packages/sdk/core/commands/write-syntax.ts";
 import { onRealEngine } from "../../../support/fixture.ts";
 
-// Correct writes are changed at random, and the server says which of the results are still correct. Servers differ, so
-// `npm test -- versions` asks the oldest and the newest too. No server may accept a write that we refuse. Each must accept
-// all others, except those that `LACKS`, `LEFT_TO_SERVER` and `repeatsOption` describe.
+// Differential test that randomly mutates valid writes and compares our validation with the server's. Servers differ,
+// so `npm test -- versions` also tests the oldest and newest. No server may accept a write we reject. Each must accept
+// all others, except those covered by `LACKS`, `LEFT_TO_SERVER`, and `repeatsOption`.
 
-/** Names of commands, and correct arguments for them. Each key is named after the type that it holds. */
+/** Commands and valid arguments. Each key is named after its type. */
 const CORRECT: readonly (readonly [names: string, ...args: string[]])[] = [
   ["EXPIRE EXPIREAT PEXPIRE PEXPIREAT", "string 5", "string 5 XX GT"],
   ["HEXPIRE HEXPIREAT HPEXPIRE HPEXPIREAT", "hash 5 FIELDS 1 a", "hash 5 NX FIELDS 2 a b"],
@@ -62,11 +62,11 @@ const WORDS = [
   ...["", " 5", "5 "],
 ];
 
-// Servers, as `serverOf` names them.
+// Patterns for `serverOf` results.
 const REDIS_6 = /^redis 6\./;
 const BEFORE_REDIS_7_4 = /^(redis (6|7\.[02])|valkey [78])\./;
 
-/** Writes that these servers refuse and another one accepts, so that we must send them. */
+/** Writes these servers reject but another accepts, so we must allow them. */
 const LACKS: readonly (readonly [servers: RegExp, writes: RegExp])[] = [
   [REDIS_6, /^P?EXPIRE.* (NX|XX|GT|LT)$/i],
   [REDIS_6, /^SET .* (NX.* GET|GET.* NX)\b/i],
@@ -89,10 +89,10 @@ const LACKS: readonly (readonly [servers: RegExp, writes: RegExp])[] = [
   [/^(redis ([67]|8\.[0-4])|valkey \d+)\./, /^XADD .* IDMP/],
 ];
 
-/** Refusals that depend on what the key holds. */
+/** Errors that depend on the key's contents. */
 const LEFT_TO_SERVER = /index out of range/;
 
-/** Runs each write on keys that suit it, and returns its error, or "". */
+/** Runs each write on suitable keys and returns its error, or "". */
 const JUDGE = `
 local errors = {}
 for i, words in ipairs(cjson.decode(ARGV[1])) do
@@ -108,10 +108,10 @@ for i, words in ipairs(cjson.decode(ARGV[1])) do
 end
 return errors`;
 
-/** How many words no change touches: the name, the key, and the group of a stream. */
+/** How many leading words are never mutated: the command, key, and any stream group. */
 const keptOf = (correct: readonly string[]) => (correct.includes("group") ? 3 : 2);
 
-/** Puts each word in place of each argument. Random changes would miss limits, such as a TTL of exactly 0. */
+/** Substitutes every word for every argument. Random mutations would miss boundaries, such as a TTL of 0. */
 function replaced(correct: readonly string[]): string[][] {
   return correct.flatMap((_, at) =>
     at < keptOf(correct) ? [] : WORDS.map((word) => correct.map((old, i) => (i === at ? word : old))),
@@ -132,7 +132,7 @@ function changed(correct: readonly string[]): fc.Arbitrary<string[]> {
   });
 }
 
-/** Servers accept some options twice and refuse others. We leave that to them. */
+/** Servers accept some duplicate options and reject others, so we don't validate duplicates. */
 function repeatsOption(words: readonly string[]): boolean {
   const options = words.filter((word) =>
     /^(MAXLEN|MINID|FIELDS|IFEQ|KEEPREF|ACKED|DELREF|IDMP|IDMPAUTO)$/.test(word),
@@ -140,7 +140,7 @@ function repeatsOption(words: readonly string[]): boolean {
   return new Set(options).size < options.length;
 }
 
-/** The name and version in the reply to `INFO`, such as "valkey 9.1.0". Valkey also gives a version of Redis. */
+/** Parses a name and version like "valkey 9.1.0" from `INFO`. Valkey also reports a Redis version. */
 function serverOf(info: string): string {
   const [, name, version] = /(valkey)_version:(\S+)/.exec(info) ?? /(redis)_version:(\S+)/.exec(info) ?? [];
   return `${name} ${version}`;

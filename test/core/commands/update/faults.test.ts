@@ -6,7 +6,7 @@ import { upstashStore } from "../../../../packages/sdk/stores/upstash/index.ts";
 import { type Client, onEveryEngine, TOKEN } from "../../../support/fixture.ts";
 import { atEveryPoint } from "../stopped-writes.ts";
 
-// ../write-faults.test.ts has the promises that `update` and `transaction` share.
+// ../write-faults.test.ts covers the guarantees shared by `update` and `transaction`.
 
 const increment = (value: string | null) => String(Number(value) + 1);
 const isWrite = (commands: readonly (readonly string[])[]) => commands.flat().includes("mine");
@@ -17,7 +17,7 @@ onEveryEngine("update under faults", (fixture) => {
   const read = (key: string) => fixture.gateway.command("GET", key);
   const successor = (key: string) => fixture.client().locks.update(key, () => "theirs");
 
-  /** A client whose server has the scripts of `update`. */
+  /** A client with the `update` scripts already loaded. */
   async function client(fetch?: typeof globalThis.fetch): Promise<Client> {
     const warm = fixture.client(fetch && { fetch });
     await warm.locks.update(fixture.name(), increment);
@@ -25,7 +25,7 @@ onEveryEngine("update under faults", (fixture) => {
     return warm;
   }
 
-  /** A network that executes the first write, does something else, and then loses its reply. */
+  /** A `fetch` that sends the first write, runs `meanwhile`, and drops the response. */
   function losingReply(meanwhile: () => Promise<unknown>): typeof fetch {
     let isLost = false;
     return async (url, init) => {
