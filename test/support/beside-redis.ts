@@ -15,13 +15,13 @@ import {
 } from "../../packages/sdk/core/index.ts";
 import { TOKEN } from "./fixture.ts";
 
-/** A redis-server that another library uses over TCP and ours through the gateway. */
+/** A redis-server shared by another library (over TCP) and Holdfast (through the gateway). */
 export interface Side {
   readonly server: RedisServer;
   readonly gateway: Gateway;
   /** A connection for the other library, closed after the test. */
   redis(): Redis;
-  /** A store over the gateway. */
+  /** A store that connects through the gateway. */
   store(): Store;
   locks(options?: Partial<LocksOptions>): Locks;
   name(): string;
@@ -34,7 +34,7 @@ export function besideRedis(title: string, tests: (side: Side) => void): void {
   describe.skipIf(missing)(title, () => tests(startSide()));
 }
 
-/** Starts a server for the tests of the current group. */
+/** Starts a server for the current suite. */
 export function startSide(): Side {
   let server: RedisServer;
   let gateway: Gateway;
@@ -60,7 +60,7 @@ export function startSide(): Side {
     },
     redis() {
       const connection = new Redis(server.url);
-      // Connection errors are part of the test.
+      // These tests expect connection errors.
       connection.on("error", () => {});
       onTestFinished(() => connection.disconnect());
       return connection;

@@ -10,7 +10,7 @@ const packageSources: Plugin = {
   },
 };
 
-/** Resolves the package to its build, as the root of the repository does. */
+/** Resolves the package to its build output, as imports from the repository root do. */
 const builtPackage: Plugin = {
   name: "built-package",
   resolveId(id) {
@@ -19,7 +19,7 @@ const builtPackage: Plugin = {
 };
 
 /**
- * Bundles an app into one module. By default it takes the sources of the package, so that no build is needed.
+ * Bundles an app into one module. Uses the package's sources by default, so no build is needed.
  *
  * @param platform - `neutral` for Workers and Deno.
  */

@@ -1,7 +1,7 @@
 import { type Browser, chromium } from "playwright-core";
 import { chromiumPath } from "../../scripts/system-packages.ts";
 
-/** These also work as root in a container, and prevent requests to the browser's vendor. */
+/** Flags that let Chromium run as root in a container and prevent requests to its vendor. */
 export const FLAGS = [
   "--no-sandbox",
   "--disable-gpu",
@@ -13,11 +13,11 @@ export const FLAGS = [
 ];
 
 export interface ChromiumOptions {
-  /** Keeps pages in the back/forward cache, like browsers of users do. Default false. */
+  /** Enables the back/forward cache, as in users' browsers. Default: false. */
   readonly backForwardCache?: boolean;
 }
 
-/** Starts the installed Chromium without a window. */
+/** Starts the installed Chromium in headless mode. */
 export async function startChromium({ backForwardCache = false }: ChromiumOptions = {}): Promise<Browser> {
   const executablePath = chromiumPath();
   if (executablePath === null) throw new Error("Chromium is not installed");

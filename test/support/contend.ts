@@ -3,10 +3,10 @@ import { createRandom } from "../../packages/dev/testing/random.ts";
 import type { Lease, Locks } from "../../packages/sdk/core/index.ts";
 import { isRefusal, type Version } from "./releases.ts";
 
-/** Room for all clients as readers, or for one writer. */
+/** Enough capacity for all clients as readers, or one writer. */
 export const CAPACITY = 6;
 
-/** A way to acquire the name, and how much of `CAPACITY` it takes. */
+/** A way to acquire the lock, and how much of `CAPACITY` it uses. */
 export interface Way {
   readonly weight: number;
   take(locks: Locks, name: string): Promise<Lease | null>;
@@ -17,18 +17,17 @@ export interface Contention {
   readonly versions: readonly Version[];
   readonly name: string;
   readonly ways: readonly Way[];
-  /** Creates a client. */
   locksOf(version: Version): Locks;
 }
 
-/** Clients per version, and how often each acquires the name. */
+/** Clients per version and acquisitions per client. */
 const [CLIENTS, ROUNDS] = [3, 5];
 
 /**
- * Clients of several versions acquire the same name repeatedly. No version may exceed the name's capacity, or get a
- * fencing token that is not greater than all tokens known when it asked. Earlier versions may refuse.
+ * Has clients from multiple versions repeatedly acquire the same lock. They must never exceed its capacity, and each
+ * fencing token must be greater than all tokens known when it was requested. Older versions may reject the stored data.
  *
- * @returns how many leases each version had.
+ * @returns The number of leases each version acquired.
  */
 export async function contend({ versions, name, ways, locksOf }: Contention): Promise<number[]> {
   let [held, greatest] = [0, 0];

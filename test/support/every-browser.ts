@@ -3,9 +3,9 @@ import { chromiumPath, firefoxPath, webKitDriverPath, xvfbPath } from "../../scr
 import { startFirefox, startRealChromium } from "./real-browsers.ts";
 import { startWebKit } from "./webkit.ts";
 
-/** What a test can do with a tab in every browser. */
+/** Tab operations that every browser supports. */
 export interface AnyTab {
-  /** Runs a function in the page. Its arguments and its result travel as JSON. */
+  /** Runs a function in the page. Arguments and results are serialized as JSON. */
   evaluate<Args extends unknown[], T>(fn: (...args: Args) => T, ...args: Args): Promise<Awaited<T>>;
   goto(url: string): Promise<unknown>;
   reload(): Promise<unknown>;
@@ -18,7 +18,7 @@ export interface AnyBrowser {
   close(): Promise<void>;
 }
 
-/** `npm test -- apps` installs them, or reports that it cannot. */
+/** `npm test -- apps` installs these browsers or reports that it can't. */
 export const BROWSERS = [
   {
     name: "Chromium",

@@ -16,26 +16,24 @@ import { type LockGateway, startVirtualGateway } from "./virtual/gateway.ts";
 
 declare module "vitest" {
   interface ProvidedContext {
-    /**
-     * Whether locks are tested under virtual time, or in real time on every real engine. The Vitest project decides.
-     */
+    /** Whether lock tests use virtual or real time. Set by the Vitest project. */
     time: "virtual" | "real";
   }
 }
 
-/** One engine behind a gateway with faults, for a whole test file. */
+/** An engine behind a fault-injecting gateway, shared by a test file. */
 export interface Fixture<G extends LockGateway = LockGateway> {
   readonly gateway: G;
   /** Creates a client that behaves like another process. */
   client(options?: ClientOptions): Client;
   /**
-   * Creates a client whose next calls take one request each, since it already knows the server and its scripts. Its
-   * record of requests is empty.
+   * Creates a client that has already contacted the server and loaded the scripts, so each call takes one request. Its
+   * request log starts empty.
    */
   warmClient(options?: ClientOptions): Promise<Client>;
-  /** A name that no other test uses. */
+  /** Returns a lock name that no other test uses. */
   name(): string;
-  /** Sends a request again, like a network that repeats and delays. Resolves after it was executed. */
+  /** Resends a request to simulate a delayed duplicate. Resolves after it executes. */
   deliver(request: RecordedRequest): Promise<void>;
   /** Restarts the engine without its data. */
   restartEngine(): Promise<void>;
@@ -46,14 +44,13 @@ export type ClientOptions = Partial<LocksOptions> & { fetch?: typeof fetch; time
 export interface Client {
   readonly locks: Locks;
   readonly events: LockEvent[];
-  /** This client's network: it records requests, and its faults hit no other client. */
+  /** Records this client's requests and injects faults that don't affect other clients. */
   readonly network: FaultyFetch;
 }
 
 export const TOKEN = "test-token";
 let names = 0;
 
-/** An engine and its gateway. */
 export interface Backend<G> {
   readonly gateway: G;
   /** Restarts the engine without its data. */
@@ -61,7 +58,7 @@ export interface Backend<G> {
   stop(): Promise<void>;
 }
 
-/** Runs tests of locks on a real engine, under virtual time or in real time. The Vitest project decides. */
+/** Runs lock tests on a real engine, using virtual or real time depending on the Vitest project. */
 export function onEveryEngine(title: string, tests: (fixture: Fixture) => void): void {
   if (inject("time") === "virtual") onBackend(`${title} [virtual time]`, startVirtual, tests);
   else onRealEngine(title, tests);
@@ -69,7 +66,7 @@ export function onEveryEngine(title: string, tests: (fixture: Fixture) => void):
 
 /** Runs tests that need sockets, processes or real time, on redis-server if it is installed. */
 export function onRealEngine(title: string, tests: (fixture: Fixture<Gateway>) => void): void {
-  // `npm test` installs redis-server, or prints that these tests cannot run. In CI they fail without it.
+  // `npm test` installs redis-server or warns that these tests can't run. In CI, they fail without it.
   for (const engine of engines()) onBackend(`${title} [${engine.name}]`, () => startReal(engine), tests);
 }
 
@@ -145,13 +142,13 @@ function connect(
   const locks = createLocks({ store, clock, ...options, onEvent });
   ifTryFails(() => {
     disconnect(network);
-    // It rejects, since it cannot release any more.
+    // `close` rejects because the client can no longer release its leases.
     locks.close().catch(() => {});
   });
   return { locks, events, network };
 }
 
-/** Drops all further requests, so that they use up no fault and change no count of the gateway. */
+/** Drops all subsequent requests so they don't consume injected faults or affect the gateway's counters. */
 export function disconnect(network: FaultyFetch): void {
   network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY });
 }

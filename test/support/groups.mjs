@@ -1,28 +1,28 @@
-// JavaScript, since `npm test` and `.ci/run` read it with Node 20, before anything is installed.
+// This file is JavaScript because `npm test` and `.ci/run` load it with Node 20 before anything is installed.
 
 /**
  * @typedef {object} SlowGroup
- * @property {readonly string[]} files - A file that several groups name belongs to the last of them.
- * @property {readonly string[]} [but] - Files among them that do not belong to it.
+ * @property {readonly string[]} files - A file matched by multiple groups belongs to the last one.
+ * @property {readonly string[]} [but] - Files to exclude.
  * @property {"real" | "virtual"} [time] - Default: `real`.
- * @property {true} [quickToo] - Whether `quick` runs these files too, under virtual time.
- * @property {number} [maxWorkers] - How many files run at once. Default: 2. More for tests that mostly wait.
- * @property {readonly string[]} [programs] - What npm cannot install. Default: `redis-server`.
- * @property {readonly string[]} [builds] - The tasks of turbo that run before it.
+ * @property {true} [quickToo] - Whether `quick` also runs these files, under virtual time.
+ * @property {number} [maxWorkers] - How many files run concurrently. Default: 2. Raise it for tests that mostly wait.
+ * @property {readonly string[]} [programs] - Required programs that npm can't install. Default: `redis-server`.
+ * @property {readonly string[]} [builds] - Turbo tasks to run first.
  */
 
 const BROWSERS = ["chromium", "firefox-esr", "webkit2gtk-driver", "xvfb"];
 const WORKER = "@holdfast/worker#build";
 
 /**
- * The groups of tests that take long: they need real servers, other processes, browsers, built packages, many seeds or
- * the time on the clock. Each is one project of Vitest, one task (`npm test -- <name>`) and one step of `.ci/run`.
- * Every other test belongs to the project `quick`, which is `npm test`.
+ * Slow tests, which need real servers, other processes, browsers, built packages, many seeds, or real time. Each group
+ * is a Vitest project, a task (`npm test -- <name>`), and a step in `.ci/run`. All other tests belong to the `quick`
+ * project (`npm test`).
  *
  * @type {Readonly<Record<string, SlowGroup>>}
  */
 export const SLOW_GROUPS = {
-  /** In real time, on a real server: every promise, waiting, a file for each way to use locks, and what starts processes. */
+  /** Real-time tests on a real server: every guarantee, waiting, one file per locking API, and multiprocess tests. */
   timed: {
     files: [
       "test/{promises,core/waiting}/**/*.test.ts",
@@ -30,12 +30,15 @@ export const SLOW_GROUPS = {
       "test/{stores/store-contract,cron/run,http/requests,web-locks/machines}.test.ts",
       "test/**/*-process.test.ts",
     ],
-    // Nothing in them depends on time, or they use a real server in `quick` as well.
+    // These don't depend on time, or already use a real server in `quick`.
     but: ["test/promises/p12-{nothing-sent,set-up}.test.ts", "test/core/waiting/timeout-error.test.ts"],
     quickToo: true,
     maxWorkers: 4,
   },
-  /** Servers that crash, freeze, fail over, refuse and lose data; clusters, replicas and quorums; published clients beside them; the Durable Object; the service's routes. */
+  /**
+   * Server crashes, freezes, failovers, rejections, and data loss; clusters, replicas, and quorums; interoperability
+   * with published clients; the Durable Object; and the service's routes.
+   */
   servers: {
     files: [
       "packages/dev/testing/node/*.test.ts",
@@ -51,7 +54,7 @@ export const SLOW_GROUPS = {
     ],
     maxWorkers: 4,
   },
-  /** Under virtual time: many seeds, the mutants and models that check the checks, and released versions beside this one. */
+  /** Virtual-time tests: many seeds, mutants and models that validate the checkers, and mixed-version tests. */
   simulation: {
     files: [
       "packages/dev/testing/simulation/*.test.ts",
@@ -65,7 +68,7 @@ export const SLOW_GROUPS = {
     ],
     time: "virtual",
   },
-  /** What people deploy: the service, the dashboard, the command line and the example apps, each where it runs. */
+  /** The service, dashboard, CLI, and example apps, each in its target runtime. */
   apps: {
     files: [
       "test/{browser,cli,client,platforms,service/dashboard}/**/*.test.ts",
@@ -79,7 +82,7 @@ export const SLOW_GROUPS = {
     builds: ["build"],
     maxWorkers: 3,
   },
-  /** What developers use: the built packages, `npm start`, the code in the documents, and the programs that measure. */
+  /** Developer tooling: built packages, `npm start`, documentation snippets, and measurement tools. */
   tools: {
     files: [
       "test/{e2e,public-surface}/**/*.test.ts",
@@ -90,9 +93,9 @@ export const SLOW_GROUPS = {
     programs: ["redis-server", "chromium"],
     builds: [WORKER],
   },
-  /** The manual's site, built and then used in Chromium. */
+  /** Builds the documentation site and tests it in Chromium. */
   site: { files: ["test/site/*.test.ts"], programs: ["chromium"] },
-  /** The packed package against each release: names, types, flags, routes, and the examples of its pages. */
+  /** Compares the packed package with each release: names, types, flags, routes, and documentation examples. */
   compatibility: { files: ["test/compatibility/*.test.ts"], builds: [WORKER] },
   /** The built package in every runtime. */
   runtimes: { files: ["test/runtimes/*.test.ts"], programs: ["redis-server", "chromium"], builds: [WORKER] },

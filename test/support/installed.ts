@@ -8,7 +8,7 @@ import { promisify } from "node:util";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const execute = promisify(execFile);
-/** The folders whose libraries are installed in this workspace. */
+/** Workspace folders to search for installed libraries. */
 const WORKSPACES = ["packages/*", "test", "tools", "apps/worker", "examples/*"]
   .flatMap((folders) => globSync(folders, { cwd: ROOT }))
   .concat(".");
@@ -16,13 +16,13 @@ const WORKSPACES = ["packages/*", "test", "tools", "apps/worker", "examples/*"]
 let unpacked: Promise<string> | undefined;
 
 /**
- * Installs the package in a folder outside of the repository: exactly the files that npm packs. The libraries are those
- * that a reader would install beside it, linked from this workspace. The package must have been built.
+ * Installs exactly the files that npm packs into a folder outside the repository, and links the given `libraries` from
+ * this workspace. Build the package first.
  */
 export async function installPackage(folder: string, libraries: readonly string[] = []): Promise<void> {
   unpacked ??= unpack();
   const modules = join(folder, "node_modules");
-  // A copy, since Node looks for libraries beside a file's real path.
+  // Copy instead of linking, because Node resolves dependencies from a file's real path.
   await cp(await unpacked, join(modules, "holdfast"), { recursive: true });
   await mkdir(join(modules, ".bin"), { recursive: true });
   for (const [command, file] of [
@@ -36,7 +36,6 @@ export async function installPackage(folder: string, libraries: readonly string[
   }
 }
 
-/** The folder of a library in this workspace. */
 export async function installedPath(name: string): Promise<string> {
   for (const workspace of WORKSPACES)
     try {
@@ -60,7 +59,7 @@ async function unpack(): Promise<string> {
   return join(folder, "package");
 }
 
-/** The environment of a user's shell: without the settings of the npm and the test runner that run this. */
+/** Returns the environment without npm and test runner variables, like a user's shell. */
 export function userEnvironment(): NodeJS.ProcessEnv {
   const settings =
     /^(npm_(?!config_(?:cache|registry)$)|VITEST|HOLDFAST_|NODE_ENV$|TEST$|DEV$|PROD$|MODE$|SSR$|BASE_URL$)/i;

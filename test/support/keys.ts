@@ -7,9 +7,7 @@ export function keysOf({ commands }: RecordedRequest): readonly string[] {
   return command.slice(3, 3 + Number(command[2]));
 }
 
-/**
- * Matches the requests for one name, so that a fault does not hit other tests. For names without special characters.
- */
+/** Matches one lock's requests so a fault doesn't affect other tests. `name` can't contain special characters. */
 export function about(name: string): (request: FaultRequest) => boolean {
   return ({ commands }) => commands.flat().some((word) => word.includes(`{${name}}`));
 }

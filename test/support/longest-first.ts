@@ -1,6 +1,6 @@
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 
-/** The files that take a large part of their group's time. */
+/** Files that take a large share of their group's running time. */
 const LONG = [
   "test/browser/keeping.test.ts",
   "test/core/waiting/dead-with-holder.test.ts",
@@ -12,7 +12,7 @@ const LONG = [
   "tools/simulation/mutants/mutants.test.ts",
 ];
 
-/** In a fresh clone, Vitest knows no durations and orders files by size. A long one that starts last then runs alone. */
+/** Starts slow files first so they don't run alone at the end. Without cached durations, Vitest sorts by file size. */
 export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const group = ({ project }: TestSpecification) => project.config.sequence.groupOrder;

@@ -1,4 +1,4 @@
-/** redlock's types cannot be resolved through its `exports`. The replacement's are the same, except for the clients. */
+/** redlock's types can't be resolved through its `exports`. They match our replacement's, except for the clients. */
 declare module "redlock" {
   type Facade = typeof import("../../packages/sdk/compat/redlock/index.ts");
   type Settings = import("../../packages/sdk/compat/redlock/index.ts").Settings;
@@ -9,7 +9,7 @@ declare module "redlock" {
   const Redlock: new (clients: object[], settings?: Partial<Settings>) => InstanceType<Facade["default"]>;
   export default Redlock;
 }
-/** redlock 4 has no types. Its documentation describes those of the replacement, except for the clients. */
+/** redlock 4 ships without types. Its documented API matches our replacement's, except for the clients. */
 declare module "redlock-4" {
   type Facade = typeof import("../../packages/sdk/compat/redlock-4/index.ts").default;
   type Options = import("../../packages/sdk/compat/redlock-4/index.ts").Options;
@@ -22,7 +22,7 @@ declare module "redlock-4" {
   export default Redlock;
 }
 
-/** What the tests' Workers import from their runtime. */
+/** The runtime imports that the test Workers use. */
 declare module "cloudflare:workers" {
   export const env: unknown;
   export function waitUntil(work: Promise<unknown>): void;

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 
 /**
- * Records the order of events. Node fires due timers in the order of their due times, however late it is. So a test
- * can check on a busy machine that something happens before an expiry: it must precede a timer set for that expiry.
+ * Records event order. Node fires timers in deadline order even when they're late, so a test on a busy machine can
+ * check that an event precedes an expiration by comparing it with a timer set for that time.
  */
 export class Order {
   readonly happened: string[] = [];
@@ -11,7 +11,6 @@ export class Order {
     this.happened.push(what);
   }
 
-  /** Records `what` after `ms` milliseconds, and resolves then. */
   async after(ms: number, what: string): Promise<void> {
     await sleep(ms);
     this.note(what);

@@ -3,7 +3,7 @@ import { KEY_LOCKING, type Store } from "../../packages/sdk/core/store/index.ts"
 
 const sha1 = (text: string) => createHash("sha1").update(text).digest("hex");
 
-/** Returns a store that changes each script, so that Redis runs it as another server might. */
+/** Wraps a store to rewrite each script, so Redis can emulate another server's behavior. */
 export function changingScripts(store: Store, change: (source: string) => string): Store {
   return {
     ...store,
@@ -15,7 +15,7 @@ export function changingScripts(store: Store, change: (source: string) => string
   };
 }
 
-/** What another engine's `redis.pcall` might return for the error `text`, as Lua. */
+/** Lua expressions that another engine's `redis.pcall` might return for the error `text`. */
 export const ERROR_FORMS = ["text", "{ error = text }", "false", "nil"];
 
 export const withErrorsAs = (form: string) => (source: string) =>

@@ -1,6 +1,6 @@
 import type { ListOptions, Locks } from "../../packages/sdk/core/index.ts";
 
-/** Reads all pages, and returns the locks of each. */
+/** Returns all locks, grouped by page. */
 export async function everyPage<Lock>(
   read: (from: { cursor?: string }) => Promise<{ locks: readonly Lock[]; cursor: string | undefined }>,
 ): Promise<(readonly Lock[])[]> {
@@ -14,6 +14,5 @@ export async function everyPage<Lock>(
   return pages;
 }
 
-/** Lists all locks, page by page. */
 export const listPages = (locks: Pick<Locks, "list">, options: Omit<ListOptions, "cursor"> = {}) =>
   everyPage((from) => locks.list({ ...options, ...from }));

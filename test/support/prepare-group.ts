@@ -10,12 +10,12 @@ declare module "vitest" {
     programs: readonly string[];
     /** Turbo's tasks. */
     builds: readonly string[];
-    /** In watch mode, the error of the linker or the build before this run. */
+    /** In watch mode, the linker or build error that preceded this run. */
     whyUnprepared?: string | undefined;
   }
 }
 
-/** Brings what a group of tests needs, however Vitest was started. In watch mode, it does so again before each run. */
+/** Sets up a test group's prerequisites, regardless of how Vitest was started. Runs before each rerun in watch mode. */
 export default function prepareGroup(project: TestProject): void {
   prepare(project);
   project.onTestsRerun((files) => {
@@ -24,7 +24,7 @@ export default function prepareGroup(project: TestProject): void {
       prepare(project);
       project.provide("whyUnprepared", undefined);
     } catch (error) {
-      // An error here would end the watching, so `refuse-unprepared.ts` throws it in each file.
+      // Throwing here would stop watch mode, so `refuse-unprepared.ts` throws in each test file instead.
       project.provide("whyUnprepared", String(error));
     }
   });
@@ -36,15 +36,16 @@ function prepare(project: TestProject): void {
   const env = { ...process.env, PATH: [join(root, "node_modules/.bin"), process.env.PATH].join(delimiter) };
   const options = { cwd: root, env, stdio: "inherit", shell: process.platform === "win32" } as const;
 
-  // Tests name files from the root, wherever Vitest was started.
+  // Tests use paths relative to the repository root.
   process.chdir(root);
-  // Vitest does not watch what is generated, and would keep its copy of it.
+  // Vitest doesn't watch generated files and would keep stale copies.
   for (const file of writeScripts()) project.vitest.invalidateFile(file.replaceAll("\\", "/"));
   execFileSync("node", ["scripts/system-packages.ts", ...programs], options);
   if (builds.length === 0) return;
-  // Turbo restores a cached build over what is there. The chunks of another commit would stay, and be packed.
+  // Turbo restores cached builds over existing files, so another commit's chunks would remain and get packed.
   rmSync(join(root, "dist"), { recursive: true, force: true });
-  // In watch mode, files are saved during the build, which turbo would cache under the hash of their earlier contents.
+  // Don't write to the cache in watch mode. If a file changes mid-build, Turbo would cache the output under the old
+  // hash.
   const cache = project.vitest.config.watch ? ["--cache=local:r"] : [];
   execFileSync("turbo", ["run", ...builds, ...cache, "--output-logs=errors-only"], options);
   execFileSync("node", ["scripts/check-built-lua.ts"], options);

@@ -4,7 +4,7 @@ import { connect } from "node:net";
 export interface Process {
   readonly pid: number;
   readonly parent: number;
-  /** The id of its process group. */
+  /** The process group ID. */
   readonly group: number;
   readonly command: string;
 }
@@ -22,7 +22,7 @@ export function descendants(pid: number): Process[] {
   return found;
 }
 
-/** Returns all running processes, without zombies. */
+/** Returns all running processes, excluding zombies. */
 export function runningProcesses(): Process[] {
   const table = execFileSync("ps", ["-A", "-o", "pid=,ppid=,pgid=,stat=,args="], {
     encoding: "utf8",
@@ -36,7 +36,6 @@ export function runningProcesses(): Process[] {
   });
 }
 
-/** Whether a port accepts connections. */
 export function isListening(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect(port, "127.0.0.1");

@@ -2,7 +2,7 @@ import { type Browser, launch, type Page } from "puppeteer-core";
 import { chromiumPath, firefoxPath } from "../../scripts/system-packages.ts";
 import { FLAGS } from "./chromium.ts";
 
-// Browsers whose tabs behave like those of users. Playwright keeps every page visible, and cannot drive a stock Firefox.
+// Browsers with realistic tab behavior. Playwright keeps every page visible and can't drive stock Firefox.
 
 /** Puppeteer passes these by default. */
 const WITHOUT_THROTTLING = [
@@ -10,17 +10,17 @@ const WITHOUT_THROTTLING = [
   "--disable-backgrounding-occluded-windows",
   "--disable-renderer-backgrounding",
 ];
-/** A hidden tab gets its timers once a minute after five seconds, instead of after minutes. */
+/** Throttles a hidden tab's timers to once a minute after five seconds instead of several minutes. */
 const THROTTLE_SOON = "--enable-features=IntensiveWakeUpThrottling:grace_period_seconds/5";
 
-/** Starts a Chromium in which each new tab of a context hides the others. */
+/** Starts Chromium so that each new tab hides the others in its context. */
 export function startRealChromium(): Promise<Browser> {
   const executablePath = chromiumPath();
   if (executablePath === null) throw new Error("Chromium is not installed");
   return launch({ executablePath, args: [...FLAGS, THROTTLE_SOON], ignoreDefaultArgs: WITHOUT_THROTTLING });
 }
 
-/** Firefox has no flag against background requests. It resolves no names with this, and the tests use 127.0.0.1. */
+/** Firefox has no flag to disable background requests, so this disables DNS. The tests use 127.0.0.1. */
 const WITHOUT_BACKGROUND_REQUESTS = {
   "network.dns.disabled": true,
   "network.trr.mode": 5,
@@ -30,7 +30,7 @@ const WITHOUT_BACKGROUND_REQUESTS = {
   "dom.push.connection.enabled": false,
 };
 
-/** Starts the installed Firefox without a window, over WebDriver BiDi. */
+/** Starts the installed Firefox in headless mode, using WebDriver BiDi. */
 export function startFirefox(): Promise<Browser> {
   const executablePath = firefoxPath();
   if (executablePath === null) throw new Error("Firefox is not installed");
@@ -42,7 +42,7 @@ export function startFirefox(): Promise<Browser> {
   });
 }
 
-/** Stops a hidden tab of Chromium, as a phone does. Returns a function that lets it run again. */
+/** Freezes a hidden Chromium tab, as a phone would. Returns a function that resumes it. */
 export async function freeze(page: Page): Promise<() => Promise<unknown>> {
   const session = await page.createCDPSession();
   await session.send("Page.setWebLifecycleState", { state: "frozen" });

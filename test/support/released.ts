@@ -16,15 +16,15 @@ import { fileURLToPath } from "node:url";
 import { rolldown } from "rolldown";
 import { entriesIn, workspaceExports } from "../../scripts/package/entries.ts";
 
-// Released versions, built again from git when a test needs them: their programs and data must keep working.
+// Rebuilds released versions from Git on demand, to test that their apps and data keep working.
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 export const RELEASED_LIBRARIES = join(ROOT, "test/released/libraries/node_modules");
-/** Below their libraries, so that these are found. */
+/** Located under the releases' dependencies so imports resolve to them. */
 const CACHE = join(RELEASED_LIBRARIES, ".released");
 const SOURCES = join(ROOT, "node_modules/.released");
 
-/** The commits of all releases, the oldest first. Add each new one, and never remove one that people may still run. */
+/** Release commits, oldest first. Add each new release, and never remove one that may still be in use. */
 const COMMITS = [
   "b1fa972",
   "7429ad0",
@@ -36,7 +36,7 @@ const COMMITS = [
   "319a71ff",
 ];
 
-/** What a program imports from one release: a module for each part, with its import paths then and now. */
+/** The modules to build for each release, with their old and current import paths. */
 const PARTS: Readonly<Record<string, readonly string[]>> = {
   core: ["@holdfast/core", "@holdfast/core/commands", "holdfast", "holdfast/commands"],
   cron: ["@holdfast/cron", "holdfast/cron"],
@@ -44,7 +44,7 @@ const PARTS: Readonly<Record<string, readonly string[]>> = {
   hono: ["@holdfast/hono", "@holdfast/hono/middleware", "holdfast/hono", "holdfast/hono/middleware"],
 };
 
-/** The releases that can be tested here: all, or none in a clone without history. */
+/** The testable releases. Empty in a clone without history. */
 export const RELEASES: readonly string[] = COMMITS.filter(isKnown);
 if (RELEASES.length < COMMITS.length)
   console.error(
@@ -60,7 +60,7 @@ function isKnown(commit: string): boolean {
   }
 }
 
-/** The files of a release. Its code finds the libraries of this workspace. */
+/** Extracts a release's sources and links its dependencies from this workspace. */
 export function releaseSources(commit: string): string {
   const folder = join(SOURCES, commit);
   if (existsSync(folder)) return folder;
@@ -70,7 +70,8 @@ export function releaseSources(commit: string): string {
   execFileSync("tar", ["-x", "-C", unfinished], { input: archive });
   symlinkSync(RELEASED_LIBRARIES, join(unfinished, "node_modules"));
   if (isWorkspace(unfinished)) {
-    // Git does not have its linked Lua. It takes tsx to link it, since Node runs no TypeScript below `node_modules`.
+    // The linked Lua isn't committed. Generating it requires tsx because Node won't run TypeScript under
+    // `node_modules`.
     const cwd = join(unfinished, "scripts");
     symlinkSync(join(ROOT, "scripts/node_modules"), join(cwd, "node_modules"));
     execFileSync(process.execPath, ["--import=tsx", "lua.ts"], { cwd });
@@ -78,12 +79,12 @@ export function releaseSources(commit: string): string {
   return publish(unfinished, folder);
 }
 
-/** Whether a release has today's layout: private packages, which are published as one. */
+/** Whether a release uses the current layout: private packages published as one. */
 function isWorkspace(sources: string): boolean {
   return existsSync(join(sources, "packages/sdk/package.json"));
 }
 
-/** What the code of a release imports by name: its import paths, and the exports of its private packages. */
+/** Maps a release's public import paths and private package exports to source files. */
 export async function importsOf(commit: string): Promise<Record<string, string>> {
   const sources = releaseSources(commit);
   const packages = join(sources, "packages");
@@ -92,7 +93,7 @@ export async function importsOf(commit: string): Promise<Record<string, string>>
   return { ...(await entriesOf(commit)), ...Object.fromEntries(files) };
 }
 
-/** The import paths of a release, each with the file of its source. */
+/** Maps a release's public import paths to source files. */
 export async function entriesOf(commit: string): Promise<Record<string, string>> {
   const sources = releaseSources(commit);
   if (!existsSync(join(sources, "packages/core"))) {
@@ -118,12 +119,12 @@ export async function entriesOf(commit: string): Promise<Record<string, string>>
 }
 
 async function listedEntries(sources: string): Promise<Record<string, string>> {
-  // Node runs no TypeScript below `node_modules`.
+  // Node won't run TypeScript under `node_modules`.
   const code = stripTypeScriptTypes(readFileSync(join(sources, "scripts/package/entries.ts"), "utf8"));
   return (await import(`data:text/javascript,${encodeURIComponent(code)}`)).ENTRIES;
 }
 
-/** The folder with a module for each part of a release. It is built once, in a few seconds. */
+/** Returns the folder containing a release's modules. The first call builds them, which takes a few seconds. */
 export async function releaseFolder(commit: string): Promise<string> {
   const folder = join(CACHE, commit);
   if (existsSync(folder)) return folder;
@@ -137,7 +138,7 @@ function publish(unfinished: string, folder: string): string {
   try {
     renameSync(unfinished, folder);
   } catch (error) {
-    // Another process may have been faster.
+    // Another process may have finished first.
     if (!existsSync(folder)) throw error;
     rmSync(unfinished, { recursive: true });
   }

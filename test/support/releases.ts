@@ -11,7 +11,7 @@ import * as hono from "../../packages/service/server/index.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "./fixture.ts";
 import { RELEASES, releaseFolder } from "./released.ts";
 
-/** The packages of one version, as a program imports them. */
+/** One version's packages, as an app imports them. */
 export interface Version {
   readonly name: string;
   readonly core: typeof core & typeof commands;
@@ -29,8 +29,8 @@ export const current: Version = {
 };
 
 /**
- * 7429ad0 uses keys that it does not name, and fails where key locking refuses them, as on the gateway. So it runs as on
- * Redis and Valkey, which have no key locking.
+ * 7429ad0 accesses undeclared keys, which the gateway's key locking rejects. Disable key locking so it runs as it would
+ * on Redis and Valkey.
  */
 function withoutKeyLocking(released: Version["core"]): Version["core"] {
   const restStore: typeof core.restStore = (options) => {
@@ -54,18 +54,18 @@ export interface Meeting {
   readonly first: Version;
   readonly second: Version;
   /**
-   * What the second version does with the first one's data. The current version must read a release's data
-   * completely. A release may reject the current version's data with a clear error, but must never misread it.
+   * Runs `work`, in which the second version uses the first version's data. The current version must read all of a
+   * release's data. A release may reject the current version's data with a clear error, but must never misread it.
    */
   opens(work: () => Promise<void>): Promise<void>;
   /**
-   * Whether the second version may treat a name as busy although it has room. A release may, while the current
-   * version holds permits or read locks: it waits until those leases end.
+   * Whether the second version may wait despite free capacity. A release may wait for the current version's permits or
+   * read locks to end.
    */
   readonly mayWait: boolean;
 }
 
-/** Each release before the current version, and after it, as in a rollback. */
+/** Pairs each release with the current version in both upgrade and rollback order. */
 export const meetings: readonly (readonly [title: string, Meeting])[] = releases.flatMap((release) =>
   [
     { first: release, second: current, opens: (work: () => Promise<void>) => work(), mayWait: false },
@@ -81,14 +81,14 @@ async function unlessRefused(work: () => Promise<void>): Promise<void> {
   }
 }
 
-/** Runs the same tests for each pair of versions, on every real engine. */
+/** Runs the tests for each upgrade and rollback pair. */
 export function whereVersionsMeet(title: string, tests: (f: Fixture, meeting: Meeting) => void): void {
   onEveryEngine(title, (f) => {
     for (const [order, meeting] of meetings) describe(order, () => tests(f, meeting));
   });
 }
 
-/** Runs the same tests for each release beside the current version, on every real engine. */
+/** Runs the tests for each release alongside the current version. */
 export function whereVersionsContend(
   title: string,
   tests: (f: Fixture, versions: readonly [release: Version, current: Version]) => void,
@@ -98,18 +98,17 @@ export function whereVersionsContend(
   });
 }
 
-/** Whether a version rejected the stored data as unknown, which it may do with a newer version's data. */
+/** Whether a version rejected stored data as unrecognized, which is allowed for a newer version's data. */
 export function isRefusal(error: unknown): boolean {
   const { code } = error as { readonly code?: unknown };
   return code === "kind-mismatch" || code === "refused";
 }
 
-/** A store of that version, for the fixture's gateway. */
 export function storeOf({ core }: Version, f: Fixture): core.Store {
   return core.restStore({ url: f.gateway.url, token: TOKEN, timeoutMs: 10_000 });
 }
 
-/** A client of that version, which behaves like another process. */
+/** Creates a client for `version` that behaves like another process. */
 export function locksOf(version: Version, f: Fixture): core.Locks {
   return version.core.createLocks({ store: storeOf(version, f) });
 }

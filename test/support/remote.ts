@@ -1,14 +1,14 @@
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
 
-/** The functions that a process offers, by name. Arguments and results are sent as JSON. */
-// biome-ignore lint/suspicious/noExplicitAny: each process has functions of its own
+/** The functions a child process exposes. Arguments and results are serialized as JSON. */
+// biome-ignore lint/suspicious/noExplicitAny: each process defines its own functions
 type Calls<C> = { [K in keyof C]: (...args: any[]) => unknown };
 
-/** A child process that answers calls. It also ends when this process dies. */
+/** A child process that handles remote calls and exits if its parent dies. */
 export interface Remote<C extends Calls<C>> extends AsyncDisposable {
   readonly pid: number;
-  /** @throws Error with the message of the process's own error, or because the process has ended. */
+  /** @throws Error if the remote function throws (with the same message) or the process has exited. */
   call<K extends keyof C>(name: K, ...args: Parameters<C[K]>): Promise<Awaited<ReturnType<C[K]>>>;
   /** Rejects if the process ends before it is disposed of. */
   readonly failure: Promise<never>;
@@ -22,14 +22,14 @@ const STOP_TIMEOUT_MS = 5000;
  * Starts a child process.
  *
  * @param file - A module that calls {@link serve}.
- * @param what - What error messages call the process.
+ * @param what - The process's name in error messages.
  */
 export async function startRemote<C extends Calls<C>>(
   file: URL,
   what: string,
   { args = [], cwd }: { args?: readonly string[]; cwd?: string } = {},
 ): Promise<Remote<C>> {
-  // Memory is measured after a garbage collection, which a process can only force with this flag.
+  // Memory measurements force garbage collection first, which requires `--expose-gc`.
   const execArgv = ["--expose-gc", "--disable-warning=ExperimentalWarning"];
   const child = fork(file, args, { execArgv, ...(cwd !== undefined && { cwd }) });
   const ended = once(child, "exit");
@@ -77,7 +77,7 @@ async function stop(child: ChildProcess, ended: Promise<unknown>): Promise<void>
   clearTimeout(deadline);
 }
 
-/** Called in the child process: answers calls until the parent disconnects or dies, then cleans up and exits. */
+/** Handles calls in the child process until the parent disconnects or dies, then cleans up and exits. */
 export function serve<C extends Calls<C>>(calls: C, cleanUp: () => Promise<void>): void {
   process.on("message", async ({ id, name, args }: { id: number; name: keyof C; args: unknown[] }) => {
     try {
@@ -86,7 +86,7 @@ export function serve<C extends Calls<C>>(calls: C, cleanUp: () => Promise<void>
       process.send?.({ id, error: error instanceof Error ? error.message : String(error) });
     }
   });
-  // Ctrl-C signals the whole process group; the parent stops this process in order.
+  // Ctrl-C signals the whole process group. Ignore it so the parent can shut this process down gracefully.
   process.on("SIGINT", () => {});
   process.once("disconnect", () => {
     setTimeout(() => process.exit(1), STOP_TIMEOUT_MS).unref();

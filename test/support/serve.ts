@@ -5,7 +5,6 @@ import type { AddressInfo } from "node:net";
 /** An HTTP server on a free loopback port. */
 export interface Serving extends AsyncDisposable {
   readonly url: string;
-  /** Closes all connections and stops the server. */
   stop(): Promise<void>;
 }
 

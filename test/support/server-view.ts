@@ -6,14 +6,14 @@ export async function serverMicros({ gateway }: Fixture): Promise<number> {
   return Number(seconds) * 1_000_000 + Number(micros);
 }
 
-/** The key of a name's record in the default namespace. */
+/** A lock's Redis key in the default namespace. */
 export function recordKey(name: string): string {
   return `holdfast:{${name}}`;
 }
 
 /**
- * When the name's record expires, in milliseconds since the epoch. This changes with the lease, not with the time of
- * the call. Rewriting the record may change it by a millisecond, from rounding.
+ * When the lock's record expires, in milliseconds since the epoch. This depends on the lease, not on when you call it.
+ * Rewriting the record may shift it by a millisecond due to rounding.
  */
 export async function recordEndsAt({ gateway }: Fixture, name: string): Promise<number> {
   return Number(await gateway.command("PEXPIRETIME", recordKey(name)));

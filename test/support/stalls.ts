@@ -2,14 +2,14 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { beforeEach, inject } from "vitest";
 
 /**
- * How long a shared machine may stop a test. Add it to each limit that the test must not reach by accident. It is 0
- * under virtual time, so the same test checks the exact limit there.
+ * How long a shared machine might stall a test. Add it to any limit the test must not hit accidentally. It's 0 under
+ * virtual time, where tests check exact limits.
  */
 export const STALL_MS = inject("time") === "virtual" ? 0 : 600;
 
 const HOUR_MS = 3_600_000;
 
-/** Starts each test so that it ends in the same hour, if it takes at most `testMs`. */
+/** Delays each test if necessary so it won't cross an hour boundary within `testMs`. */
 export function withinOneHour(testMs = 30_000): void {
   beforeEach(() => untilWithinOneHour(testMs));
 }
@@ -20,7 +20,10 @@ export async function untilWithinOneHour(ms: number): Promise<void> {
   if (leftMs < ms) await sleep(leftMs + 1000);
 }
 
-/** The UTC hour of a daily schedule that is far from now. Near its time, and an hour before, deliveries are special. */
+/**
+ * A UTC hour far from now, for daily schedules. Deliveries behave differently near the scheduled time and an hour
+ * before it.
+ */
 export function distantHour(): number {
   return new Date(Date.now() - 6 * HOUR_MS).getUTCHours();
 }

@@ -1,21 +1,21 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 
-/** `up`: from the client to the server. `down`: back. */
+/** `up` is client to server, and `down` is server to client. */
 export type Way = "up" | "down" | "both";
 
-/** A network between two processes that is slow, stalls and breaks on command, and otherwise loses nothing. */
+/** A proxy that delays, stalls, or drops connections on demand and is otherwise lossless. */
 export interface TcpProxy extends AsyncDisposable {
   readonly port: number;
   /** Latency in each direction, in milliseconds. */
   delayMs: number;
-  /** Stops all data in this direction, on existing and new connections. It is kept, not lost. */
+  /** Buffers all data in this direction, on both existing and new connections. */
   stall(way: Way): void;
-  /** Lets everything pass again, and delivers what was kept. */
+  /** Resumes forwarding and delivers buffered data. */
   resume(): void;
-  /** Breaks every connection, and drops what was kept. New connections work. */
+  /** Drops all connections and their buffered data. New connections still work. */
   cut(): void;
-  /** Breaks the connection on which the server replies next, instead of delivering the reply. */
+  /** Discards the server's next reply and drops that connection. */
   loseNextReply(): void;
 }
 
@@ -36,7 +36,7 @@ export async function startTcpProxy(target: number): Promise<TcpProxy> {
     links.add(link);
     const follow = (socket: Socket, other: Socket) => {
       socket.on("error", () => other.destroy());
-      // Ended instead of destroyed, so that data sent before the end still arrives.
+      // Use `end` instead of `destroy` so pending data still arrives.
       socket.on("close", () => {
         other.end();
         if (other.destroyed) links.delete(link);
@@ -56,11 +56,11 @@ export async function startTcpProxy(target: number): Promise<TcpProxy> {
   await once(server, "listening");
 
   function pass(chunk: Buffer, to: Socket): void {
-    // Timers of the same length fire in order, so chunks stay in order.
+    // Timers with equal delays fire in order, so chunks stay in order.
     if (proxy.delayMs > 0) setTimeout(() => to.writable && to.write(chunk), proxy.delayMs);
     else to.write(chunk);
   }
-  /** A socket that is not read keeps its data, and soon that of its sender. */
+  /** Pausing a socket buffers its data and eventually applies backpressure to the sender. */
   function flow({ client, upstream }: Link): void {
     client[stalled.up ? "pause" : "resume"]();
     upstream[stalled.down ? "pause" : "resume"]();

@@ -28,7 +28,7 @@ describe.each([
     const now = () => time;
     const locks = createLocks({ store: objectStore(runtime, { now }), namespace });
     const first = await locks.request("name", ({ fence }) => fence);
-    // By now the lock is forgotten, and a sweep must leave its token.
+    // After 30 minutes the lock's record has expired, but a sweep must preserve its fencing token.
     time += 30 * 60_000;
     await watch(runtime, namespace, { now }).ring();
     await restart(namespace);

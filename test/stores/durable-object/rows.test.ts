@@ -18,7 +18,7 @@ const cron = createCron({ store, clock });
 const once = createOnce({ store, clock });
 const guard = createGuard({ store });
 
-/** Each gets a name that nothing has used. */
+/** Each operation receives an unused name. */
 const USES: Readonly<Record<string, (name: string) => Promise<unknown>>> = {
   "a lock": (name) => locks.request(name, (lease) => lease.extend()),
   "a busy lock": () => locks.tryAcquire(`once:${numbered(0)}`),
@@ -60,7 +60,7 @@ it("a command reads and writes as many rows among 10,000 names, jobs and keys as
 
   const many = await countRows("c");
   for (const [what, rows] of Object.entries(few)) {
-    // A page has other entries now, of which a few may be cheaper or dearer.
+    // The page now contains different entries, so its read count can vary slightly.
     const isPage = what.startsWith("a page");
     if (isPage) expect.soft(many[what]?.read, what).toBeLessThan(1.5 * rows.read);
     expect.soft(many[what], what).toEqual(isPage ? { ...many[what], written: rows.written } : rows);

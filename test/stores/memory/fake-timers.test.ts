@@ -5,7 +5,7 @@ import { createLocks, type HoldfastError } from "../../../packages/sdk/core/inde
 import { createOnce } from "../../../packages/sdk/once/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 
-// A memory store under fake timers that replace only some of the clocks. Jest's are those of Vitest.
+// Tests the memory store when only some clocks are faked. Jest uses the same fake timers as Vitest.
 
 type Faked = "setTimeout" | "Date" | "performance";
 

@@ -7,7 +7,7 @@ import { idempotency, lockRoute } from "../../../packages/sdk/http/hono/index.ts
 import type { CronStore } from "../../../packages/sdk/runs/commands/cron-store.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 
-// Jobs, `once` and the middlewares over a memory store, under Vitest's fake timers as they come.
+// Tests jobs, `once`, and middleware on a memory store with Vitest's default fake timers.
 
 const DAY_MS = 86_400_000;
 const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
@@ -70,7 +70,7 @@ describe("a job", () => {
         return { ...own, begin: ({ listedMs: _, ...ask }, options) => own.begin(ask, options) };
       },
     };
-    // With the caller's locks, a run starts with `begin`.
+    // When the caller supplies `locks`, a run starts with `begin`.
     const cron = createCron({ store: older, locks: createLocks({ store }) });
     await cron.run({ job: "report", keepForMs: DAY_MS, ...options }, () => {});
     await vi.advanceTimersByTimeAsync((days - 0.5) * DAY_MS);

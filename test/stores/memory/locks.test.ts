@@ -11,7 +11,7 @@ import { createMutexes } from "../../../packages/sdk/core/mutex/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { createLockManager } from "../../../packages/sdk/web-locks/index.ts";
 
-// What users do with a memory store, under Vitest's fake timers as they come.
+// Tests typical memory store usage with Vitest's default fake timers.
 
 let store: Store;
 const client = () => createLocks({ store });
@@ -202,7 +202,7 @@ describe("what is built on locks works with it", () => {
       return steps.map((step) => {
         const isChainable = step() === emitter;
         const count = emitter.listenerCount("error");
-        // Node throws an error that nobody listens to.
+        // Node throws if an `error` event has no listeners.
         if (count > 0) emitter.emit("error", new Error("down"));
         return { isChainable, count, calls: [twice.mock.calls.length, other.mock.calls.length] };
       });

@@ -76,7 +76,7 @@ describe.each(Object.entries(stores))("over %s", (_, store) => {
   });
 });
 
-/** A proxy. After `cutNext()` it breaks the next connection that sends a WAIT, after the first reply. */
+/** After `cutNext()`, this proxy drops the next connection that sends WAIT, following its first reply. */
 async function cuttingProxy(to: number) {
   const asked = { connections: [] as string[][], cuts: 0, close: () => {} };
   let armed = false;

@@ -10,21 +10,20 @@ type Port = Pick<RedisServer, "port">;
 
 interface Closable {
   on(event: "error", listener: () => void): unknown;
-  /** Of node-redis. */
+  /** node-redis only. */
   destroy?(): unknown;
-  /** Of ioredis. */
+  /** ioredis only. */
   disconnect?(): unknown;
 }
 
 export type TestClients = ReturnType<typeof testClients>;
 
-/** Creates clients like an application's. */
 export function testClients() {
   const kept: Closable[] = [];
   afterAll(() => {
     for (const client of kept) client.destroy ? client.destroy() : client.disconnect?.();
   });
-  /** Ignores the client's errors, and closes it after the tests of the file. */
+  /** Ignores the client's errors and closes it after the file's tests. */
   function keep<Client extends Closable>(client: Client): Client {
     client.on("error", () => {});
     kept.push(client);
@@ -50,14 +49,14 @@ function listNodes({ masters }: RedisCluster): { host: string; port: number }[] 
   return masters.map(({ port }) => ({ host: "127.0.0.1", port }));
 }
 
-/** A function for each kind of client that creates a new store. */
+/** A store factory for each Redis client library. */
 export type StoreMakers = Record<string, (server: RedisServer) => Store | Promise<Store>>;
 
 export function singleStores(clients: TestClients): StoreMakers {
   return {
     async ioredisStore(server) {
       const client = clients.ioredis(server);
-      // Connect first, since the contract's leases are short.
+      // Connect first, because the contract tests use short leases.
       await client.ping();
       return ioredisStore(client);
     },
@@ -65,7 +64,7 @@ export function singleStores(clients: TestClients): StoreMakers {
   };
 }
 
-/** @param isConnected Whether the clients are connected before they are used. */
+/** @param isConnected Whether to connect the clients before use. */
 export function clusterStores(
   clients: TestClients,
   isConnected = true,

@@ -4,9 +4,9 @@ import { createLocks, type Locks } from "../../../packages/sdk/core/index.ts";
 import { ioredisStore } from "../../../packages/sdk/stores/redis/index.ts";
 import { testClients } from "./clients.ts";
 
-// An application closes its Redis client, as at a shutdown, while a write is under way.
+// Tests closing the Redis client during a write, as at shutdown.
 
-/** Each calls `meanwhile` under its lock, and then writes "mine". */
+/** Each writer calls `meanwhile` while holding its lock, then writes "mine". */
 const writers: Record<string, (locks: Locks, key: string, meanwhile: () => unknown) => Promise<unknown>> = {
   update: (locks, key, meanwhile) =>
     locks.update(key, async () => {

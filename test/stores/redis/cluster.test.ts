@@ -25,7 +25,7 @@ if (realRedis()) {
     cluster = await startRedisCluster({ masters: 3 });
   });
   afterAll(() => cluster?.stop());
-  // The names are fixed, so a second try would find the leases of the first.
+  // Lock names are fixed, so a retried test would find leftover leases.
   beforeEach(async ({ task }) => {
     if (!task.result?.retryCount) return;
     for (const master of cluster.masters) {
@@ -37,7 +37,7 @@ if (realRedis()) {
 }
 
 const masterOf = (name: string) => cluster.masterOf(calculateSlot(`{${name}}`));
-/** Names that are spread evenly over the masters. */
+/** Returns lock names spread evenly across the masters. */
 function spread(prefix: string, each = 1): string[] {
   const names = new Map(cluster.masters.map((master) => [master, [] as string[]]));
   for (let i = 0; [...names.values()].some((some) => some.length < each); i++) {
@@ -66,16 +66,16 @@ describe.each(Object.entries(clusterStores(clients)))("%s on a cluster", (kind, 
     const holding = await another();
     const names = spread(`told-${kind}`, 4);
     const leases = await Promise.all(names.map((name) => holding.acquire(name)));
-    // Once set, waiters get no replies, so that only a notification can give them the lease.
+    // Once this is set, waiters' requests fail, so only a notification can deliver the lease.
     let blockReplies = false;
     const waiting = names.map(async (name) => {
       const store = await make(cluster);
       const run: Store["run"] = async (...args) => {
-        // The poll that follows the subscription may come this late. It must end, as a request to a real store does.
+        // The poll after subscribing can arrive this late. It must settle, like a real request.
         if (blockReplies) throw new HoldfastError("unavailable", "the store did not answer.");
         return store.run(...args);
       };
-      // A lease within the claim window needs no confirmation.
+      // A TTL no longer than `claimMs` doesn't need confirmation.
       const options = { waitMs: 15_000, ttlMs: 15_000, claimMs: 15_000 };
       return createLocks({ store: { ...store, run } }).acquire(name, options);
     });
@@ -241,7 +241,7 @@ describe("a cluster with failed masters", () => {
     const failing = locks.map((mine) => mine.acquire("any", { waitMs: 1000 }));
     for (const outcome of await Promise.allSettled(failing))
       expect(outcome).toMatchObject({ status: "rejected", reason: { code: "unavailable" } });
-    // A short wait gets 5.5 seconds for its first answer.
+    // Even a short wait allows 5.5 seconds for the first response.
     expect(performance.now() - started).toBeLessThan(5500 + 1500);
     await first.restart();
     await untilState("ok");

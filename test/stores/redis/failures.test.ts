@@ -5,10 +5,10 @@ import { createLocks, type LockEvent, type Locks, type Store } from "../../../pa
 import { ioredisStore, nodeRedisStore } from "../../../packages/sdk/stores/redis/index.ts";
 import { type TestClients, testClients } from "./clients.ts";
 
-// Servers that freeze or crash, and broken connections, with a holder and a waiter.
+// Tests how holders and waiters handle frozen servers, crashes, and dropped connections.
 
 const makers: Record<string, (clients: TestClients, server: RedisServer) => Promise<Store>> = {
-  // This option makes ioredis keep commands until the server is back.
+  // This option makes ioredis queue commands until the server is back.
   ioredis: async (clients, server) => ioredisStore(clients.ioredis(server, { maxRetriesPerRequest: null })),
   "node-redis": async (clients, server) => nodeRedisStore(await clients.nodeRedis(server)),
 };
@@ -60,7 +60,7 @@ describe.each(Object.entries(makers))("over %s", (_, make) => {
     const acquiring = ["a", "b", "c"].map((name) => locks.acquire(name, { ttlMs: 60_000, waitMs: 700 }));
     for (const outcome of await Promise.allSettled(acquiring))
       expect(outcome).toMatchObject({ status: "rejected", reason: { code: "unavailable" } });
-    // A short wait gets 5.5 seconds for its first answer.
+    // Even a short wait allows 5.5 seconds for the first response.
     expect(performance.now() - started).toBeLessThan(5500 + 1800);
     await server.restart();
     const watch = await another();
@@ -150,7 +150,7 @@ describe.each(Object.entries(makers))("the subscriber connection of %s", (_, mak
     stops[1].abort();
     await vi.waitFor(async () => expect(await admin.publish("a", "nobody")).toBe(0), 5000);
     expect(await admin.publish("b", "4")).toBe(1);
-    // The end of a subscription and the next one to its channel cross on the way.
+    // Unsubscribing races with a new subscription to the same channel.
     const [third, fourth] = [new AbortController(), new AbortController()];
     await subscribe("a", [], third);
     third.abort();

@@ -12,7 +12,7 @@ import { clusterStores, singleStores, testClients } from "./clients.ts";
 
 const clients = testClients();
 
-/** Two clients ask for the same keys, which lie on all masters of a cluster. */
+/** Two clients race for the same keys, which span all masters in a cluster. */
 async function expectOneFirstForEachKey(stores: readonly Store[]): Promise<void> {
   const ask = (key: string) => Promise.all(stores.map((store) => isFirst(key, { forMs: 600_000, store })));
   const answers = await Promise.all(Array.from({ length: 12 }, () => ask(crypto.randomUUID())));

@@ -25,8 +25,8 @@ import { allJobs } from "../../cron/client.ts";
 
 const KINDS = ["restStore", "upstashStore", "ioredisStore", "nodeRedisStore"] as const;
 
-// Like Azure Managed Redis and Redis Cloud. Clients see no cluster, but scripts with keys in several slots are refused.
-// Simulated by one server that owns all slots.
+// Simulates Azure Managed Redis and Redis Cloud with one server that owns all slots. Clients don't see a cluster, but
+// cross-slot scripts are rejected.
 describe("a clustered database behind a single address", () => {
   if (!realRedis()) return;
   const connect = clients();
@@ -109,7 +109,7 @@ describe("a clustered database behind a single address", () => {
       }
       const { locks: listed } = await locks.list({ prefix: kind, limit: 1000 });
       expect(listed.map(({ name }) => name).sort()).toEqual(all);
-      // A page covers about 100 keys of the database, and the earlier tests have left that many.
+      // A page scans about 100 keys, and earlier tests left that many behind.
       const surveyed = new Set<string>();
       for (let cursor: string | undefined = "0"; cursor !== undefined; ) {
         const page: Awaited<ReturnType<typeof survey>> = await survey(store, namespace, {
@@ -126,7 +126,7 @@ describe("a clustered database behind a single address", () => {
   });
 });
 
-// For a moment, as during a failover, and one that remains read-only.
+// Covers temporarily read-only servers, as during a failover, and permanently read-only ones.
 describe("a read-only server", () => {
   const READ_ONLY = { code: "refused", message: expect.stringMatching(/READONLY.*read-only replica/) };
   let names = 0;
@@ -144,7 +144,7 @@ describe("a read-only server", () => {
     admin?.disconnect();
     await redis?.stop();
   });
-  /** Makes the primary and its replica follow each other, so that no write is possible. */
+  /** Blocks writes by making the primary and replica replicate each other. */
   const readOnlyFor = async (ms: number) => {
     await admin.replicaof("127.0.0.1", redis.primary.port);
     setTimeout(() => void admin.call("REPLICAOF", "NO", "ONE"), ms);
@@ -176,8 +176,8 @@ describe("a read-only server", () => {
   });
 });
 
-// A real Sentinel with a master and a replica. The clients and their subscribers find the master through it, and follow
-// a failover.
+// Uses a real Sentinel with a master and a replica. Clients and their subscribers discover the master through it and
+// follow failovers.
 
 describe("behind a Sentinel", () => {
   /** Starts a Sentinel that stops when this process ends, and returns its port. */
@@ -205,7 +205,7 @@ describe("behind a Sentinel", () => {
     stack.defer(() => void child.kill("SIGKILL"));
     const probe = new Redis(port, { maxRetriesPerRequest: null });
     probe.on("error", () => {});
-    // Sentinel knows the replica after it has asked the master for its replicas.
+    // Sentinel only discovers the replica after querying the master.
     await vi.waitFor(async () => expect(await probe.call("SENTINEL", "replicas", "main")).toHaveLength(1), {
       timeout: 15_000,
       interval: 50,

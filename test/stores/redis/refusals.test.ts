@@ -7,7 +7,7 @@ import { createLocks, HoldfastError, type Store } from "../../../packages/sdk/co
 import { ioredisStore, nodeRedisStore } from "../../../packages/sdk/stores/redis/index.ts";
 import { testClients } from "./clients.ts";
 
-// Errors of the server, and whether the error text says what to do.
+// Tests that server errors produce actionable messages.
 
 interface Login {
   port: number;
@@ -32,7 +32,6 @@ const SECRETS = {
   metadata: "metadata-not-for-logs",
 };
 
-/** The server requires a password. */
 const ADMIN = { password: "password-of-the-admin" };
 
 async function refusal(store: Store): Promise<unknown> {
@@ -93,7 +92,7 @@ describe.each(Object.entries(stores))("over %s", (_, connect) => {
 
   test("a full server is refused, and works once it has memory again", async () => {
     const store = connect({ port: server.port, ...ADMIN });
-    // A second try would find its attempt cancelled.
+    // A retried test would otherwise find its attempt already canceled.
     await admin("FLUSHALL");
     await admin("CONFIG", "SET", "maxmemory", "1");
     expect(await refusal(store)).toMatchObject(says("refused", "out of memory"));
@@ -108,7 +107,7 @@ describe.each(Object.entries(stores))("over %s, errors of other servers", (_, co
     for (const server of servers) server.close();
   });
 
-  // Answers a client's handshake like a real server, and scripts with the given errors.
+  // Starts a fake server that completes the handshake, then replies to scripts with the given errors.
   async function answering(...errors: string[]): Promise<Login> {
     const server: Server = createServer((socket) => {
       socket.on("error", () => {});

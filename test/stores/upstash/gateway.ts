@@ -8,7 +8,7 @@ import { type UpstashStoreOptions, upstashStore } from "../../../packages/sdk/st
 
 type ClientOptions = Omit<RedisConfigNodejs, "url" | "token"> & { oldest?: boolean };
 
-/** Common options of the client, and the oldest supported version. */
+/** Common client options, plus the oldest supported version. */
 export const CLIENTS: [string, ClientOptions][] = [
   ["defaults", {}],
   ["enableAutoPipelining: false", { enableAutoPipelining: false }],
@@ -20,7 +20,7 @@ export const CLIENTS: [string, ClientOptions][] = [
   ["@upstash/redis 1.34.5", { oldest: true }],
 ];
 
-/** Runs a gateway that can inject faults, for the tests of one file. */
+/** Runs a gateway with fault injection for one test file. */
 export function testGateway() {
   let engine: RunningEngine | undefined;
   let running: Gateway | undefined;
@@ -47,7 +47,6 @@ export function testGateway() {
       return gateway();
     },
     redis,
-    /** Creates locks with a new client. */
     locks: (client?: ClientOptions, store?: UpstashStoreOptions, onEvent?: EventListener) =>
       createLocks({ store: upstashStore(redis(client), store), ...(onEvent && { onEvent }) }),
   };

@@ -5,7 +5,6 @@ import { CLIENTS, testGateway } from "./gateway.ts";
 
 const run = testGateway();
 
-// The default options, and the oldest supported client.
 const clients = CLIENTS.filter(([name]) => name === "defaults" || name.startsWith("@upstash/redis"));
 
 describe.concurrent.each(clients)("over a client with %s", (client, options) => {

@@ -8,7 +8,7 @@ import { createLocks, HoldfastError, type LockEvent, type Locks } from "../../..
 import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
 import { CLIENTS, testGateway } from "./gateway.ts";
 
-// What depends on the client and its options. The contract of all stores is tested in store-contract.test.ts.
+// Tests behavior that depends on the client and its options. store-contract.test.ts covers the shared store contract.
 
 const run = testGateway();
 let names = 0;
@@ -18,14 +18,14 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-/** Limits a fault to requests for one name, so that other tests' background requests do not use it up. */
+/** Limits a fault to one lock so other tests' background requests don't consume it. */
 const isAbout =
   (name: string) =>
   ({ commands }: FaultRequest): boolean =>
     commands.flat().includes(`holdfast:{${name}}`);
 const SECRETS = { attemptId: "attempt-not-for-logs", metadata: "metadata-not-for-logs" };
 
-/** Expects that the acquire fails, and that no property of its error contains a part of the request. */
+/** Expects the acquire to fail without leaking request data in any error property. */
 async function expectRefusal(locks: Locks, code: string, name = newName()): Promise<void> {
   const error = await locks.acquire(name, SECRETS).catch((error: unknown) => error);
   expect(error).toBeInstanceOf(HoldfastError);
@@ -66,7 +66,7 @@ describe.each(CLIENTS)("over a client with %s", (_, options) => {
     const name = newName();
     run.gateway.faults.inject({ action: "hang", times: Number.POSITIVE_INFINITY, when: isAbout(name) });
     const failure = run.locks(options).tryAcquire(name, { ttlMs: 600 });
-    // A client's first attempt alone takes 5 s. Timers fire in order, also on a slow machine.
+    // The client's first attempt alone takes 5 s. Timers fire in order, even on a slow machine.
     const clientTimeout = new Promise((resolve) => setTimeout(resolve, 4500, "the client's timeout"));
     await expect(Promise.race([failure, clientTimeout])).rejects.toMatchObject({ code: "unavailable" });
   });

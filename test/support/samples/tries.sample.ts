@@ -3,7 +3,7 @@ import { afterAll, expect, it } from "vitest";
 import { gate } from "../order.ts";
 import { ifTryFails } from "../tries.ts";
 
-// `test/e2e/second-try.test.ts` runs these one at a time, with a second try.
+// `test/e2e/second-try.test.ts` runs these tests individually with one retry.
 
 const testsEnded = gate();
 afterAll(async () => {

@@ -3,20 +3,20 @@ import { versionHeaders } from "../../../../packages/sdk/stores/durable-object/p
 import type { Runtime } from "./runtime.ts";
 import { type Answer, type Call, type Fetched, MARK } from "./wire.ts";
 
-// The binding of a Worker, for a store in Node: the tests' Worker passes each call and each socket on to the real object.
-// So the suites that every store passes run as they are, and their clients outlive a workerd that is killed.
+// A Durable Object binding for Node. The test Worker forwards calls and sockets to the real object, so the shared store
+// suites run unmodified and their clients survive when workerd is killed.
 
 export interface Forwarding {
-  /** Comes before the name of each object, so that one namespace can have several. */
+  /** Object name prefix, so one namespace can have multiple objects. */
   readonly prefix?: string;
   readonly fetch?: typeof fetch | undefined;
-  /** The time at which the object's clock stands. Default: it is real. */
+  /** Freezes the object's clock at the returned time. Default: real time. */
   readonly now?: () => number;
   /** Whether the object is evicted after each request. */
   readonly evicts?: boolean;
 }
 
-/** Calls a method of an object, and rejects as a stub does. */
+/** Calls an object's method, rejecting like a Durable Object stub. */
 export async function callObject<T>(
   runtime: Runtime,
   call: Call,
@@ -39,7 +39,7 @@ export async function callObject<T>(
   return answer.result as T;
 }
 
-/** Cloudflare's error for an object that cannot be reached. */
+/** Cloudflare's error for an unreachable object. */
 function connectionLost(cause: unknown): Error {
   return Object.assign(new Error("Network connection lost.", { cause }), { retryable: true });
 }
@@ -60,10 +60,10 @@ export function forwardingBinding(
   return { idFromName: (name) => prefix + name, get };
 }
 
-/** Emits `mark` for each mark that a socket has received. */
+/** Emits `mark` whenever a socket receives `MARK`. */
 export const marks = new EventTarget();
 
-/** Like a Worker's socket, it keeps its events until `accept`. */
+/** Opens a socket that buffers events until `accept`, like a Worker's socket. */
 async function openSocket(runtime: Runtime, object: string, { url, headers }: Request) {
   const query = new URLSearchParams({ object, url, headers: JSON.stringify([...headers]) });
   const { promise: accepted, resolve: accept } = Promise.withResolvers<void>();
@@ -80,6 +80,6 @@ async function openSocket(runtime: Runtime, object: string, { url, headers }: Re
         : pass(new MessageEvent("message", { data }));
   }).catch((cause) => Promise.reject(connectionLost(cause)));
   const close = (code?: number, reason?: string) => socket.close(code, reason);
-  // Node's `WebSocket` does not show the headers of the response.
+  // Node's `WebSocket` doesn't expose response headers.
   return { headers: new Headers(versionHeaders()), webSocket: Object.assign(events, { accept, close }) };
 }

@@ -11,10 +11,10 @@ const TERMS = { ...UNQUEUED, ttlMs: HOUR_MS };
 const TIMES = { lockAtMostForMs: HOUR_MS, keepForMs: 24 * HOUR_MS };
 const UNSCHEDULED = { scheduledAt: null, schedule: null, timeZone: null, host: null, metadata: null };
 
-/** Numbers of one length, so that later ones do not change the first page of a list. */
+/** Zero-pads the number so adding entries doesn't change a list's first page. */
 export const numbered = (number: number) => `filled-${String(number).padStart(5, "0")}`;
 
-/** Begins a run of a key and of a job for each number. Each holds a name, and stays running. */
+/** Starts a `once` call and a job run for each number. Each holds a lock and never finishes. */
 export async function fill(store: Store, namespace: string, from: number, to: number): Promise<void> {
   const locks = lockCommands(store, namespace, undefined);
   const once = onceCommands(store, namespace, undefined);
@@ -48,7 +48,7 @@ export async function fill(store: Store, namespace: string, from: number, to: nu
   }
 }
 
-/** Runs a key of `once` to its end for each number. */
+/** Completes a `once` call for each number. */
 export async function fillFinished(store: Store, namespace: string, from: number, to: number): Promise<void> {
   const once = createOnce({ store, namespace, waitUntil() {} });
   for (let number = from; number < to; number++) await once(numbered(number), () => number);

@@ -1,6 +1,6 @@
 import type { Locks } from "../../../../packages/sdk/core/index.ts";
 
-/** One lease as its holder saw it. Times are by the machine's clock, which Node and workerd share. */
+/** A lease as observed by its holder. Timestamps use the system clock, which Node and workerd share. */
 export interface Hold {
   readonly name: string;
   readonly permits: number;
@@ -11,10 +11,9 @@ export interface Hold {
   readonly outcome: string;
 }
 
-/** A short pause, so that others find the lock busy. */
+/** Pauses briefly to create contention. */
 const pause = () => new Promise((resolve) => setTimeout(resolve, 3));
 
-/** Waits for a mutex or a permit, works, and releases. */
 export async function hold(
   locks: Locks,
   name: string,

@@ -9,10 +9,10 @@ import { callEach } from "./module-scope.ts";
 
 export type InWorker = ReturnType<typeof inWorker>;
 
-/** As in an app, one store serves all requests. */
+/** All requests share one store, as in a real app. */
 let kept: Store | undefined;
 
-/** What a request does with clients that run in the Worker, on the real binding. */
+/** Operations whose clients run inside the Worker, using the real binding. */
 export function inWorker(
   env: { readonly HOLDFAST: HoldfastBinding },
   waitUntil: (work: Promise<unknown>) => void,
@@ -23,13 +23,13 @@ export function inWorker(
     hold: (namespace: string, name: string, permits: number): Promise<Hold> =>
       hold(createLocks({ store, namespace, waitUntil }), name, permits),
 
-    /** Returns the id of the call whose function has run. */
+    /** Returns the ID of the call whose function ran. */
     once: async (namespace: string, key: string, id: string) =>
       (await createOnce({ store, namespace, waitUntil })(key, () => id, { waitMs: 50_000 })).result,
 
     callEach,
 
-    /** Inspects a lock over the binding of this name, or over a `stub` in its place. */
+    /** Inspects a lock through the named binding. `"stub"` passes an object stub instead. */
     async inspectWith(name: string) {
       const stub = env.HOLDFAST.get(env.HOLDFAST.idFromName("any") as never);
       const binding = name === "stub" ? stub : Reflect.get(env, name);

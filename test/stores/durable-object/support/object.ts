@@ -6,18 +6,18 @@ import type { InWorker } from "./in-worker.ts";
 import type { Runtime } from "./runtime.ts";
 import type { WatchedObject, WatchMethod } from "./watched-object.ts";
 
-/** A time for stopped clocks, so far ahead that no alarm rings by itself. */
+/** Start time for frozen clocks, far enough ahead that alarms never fire automatically. */
 export const START_MS = Date.UTC(2100, 0, 1);
 
-/** These end what hangs. Nothing fails for being slow. */
+/** A generous timeout that catches hangs without failing slow tests. */
 export const PATIENCE = { timeout: 50_000, interval: 10 };
 
-/** `durableObjectStore` in Node, over the objects in workerd. */
+/** Creates a `durableObjectStore` in Node, backed by the objects in workerd. */
 export function objectStore(runtime: Runtime, forwarding?: Forwarding): Store {
   return durableObjectStore(forwardingBinding(runtime, forwarding));
 }
 
-/** Calls a method of `in-worker.ts`, in a request of its own. */
+/** Calls an `in-worker.ts` method in a separate request. */
 export function callInWorker<Method extends keyof InWorker>(
   runtime: Runtime,
   method: Method,
@@ -26,7 +26,7 @@ export function callInWorker<Method extends keyof InWorker>(
   return callObject<Awaited<ReturnType<InWorker[Method]>>>(runtime, { method, args });
 }
 
-/** The methods of `WatchedObject`, for the object of this name. */
+/** Exposes the named object's `WatchedObject` methods. */
 export function watch(
   runtime: Runtime,
   object: string,
@@ -50,7 +50,7 @@ export function watch(
     empty: () => call("empty"),
     mark: () => call("mark"),
     crash: () => expect(call("crash")).rejects.toMatchObject({ durableObjectReset: true }),
-    /** Resolves when the object has handled its alarm. */
+    /** Fires the alarm and waits for the object to handle it. */
     async ring() {
       const { alarms } = await call("look");
       await call("ring");

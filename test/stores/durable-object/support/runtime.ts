@@ -11,13 +11,13 @@ import { afterAll, beforeAll } from "vitest";
 import { startReaper } from "../../../../packages/dev/testing/node/redis-process.ts";
 import { bundleApp } from "../../../support/bundle.ts";
 
-// Miniflare hides its process and restarts it by itself, so these tests start its workerd directly.
+// These tests start workerd directly because Miniflare hides the process and restarts it automatically.
 
-/** workerd with `worker.ts`, whose objects have their SQLite files in a folder. */
+/** A workerd process that runs `worker.ts` and stores its objects' SQLite files on disk. */
 export interface Runtime {
   /** Changes with each restart. */
   url(): string;
-  /** Ends workerd with SIGKILL, and goes on with a new process on the same files. */
+  /** Kills workerd with SIGKILL and switches to a new process using the same files. */
   killAndRestart(): Promise<void>;
 }
 
@@ -50,7 +50,7 @@ const config :Workerd.Config = (
   ],
 );`;
 
-/** Runs workerd for all tests of this file. */
+/** Runs workerd for the current test file. */
 export function withRuntime(): Runtime {
   let started: (Runtime & AsyncDisposable) | undefined;
   beforeAll(async () => {
@@ -74,7 +74,8 @@ async function startRuntime(): Promise<Runtime & AsyncDisposable> {
   return {
     url: () => current.url,
     async killAndRestart() {
-      // On a busy machine, a start outlasts the clients' retries. The new process opens no file before its first request.
+      // Start the replacement first, because startup on a busy machine takes longer than clients keep retrying. It
+      // doesn't open any files until its first request.
       const next = await startWorkerd(folder);
       await current.kill();
       current = next;

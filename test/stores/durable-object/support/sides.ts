@@ -8,7 +8,7 @@ import type { Runtime } from "./runtime.ts";
 
 let objects = 0;
 
-/** An empty memory store and a new object, with one clock. `evicts`: no command finds the object in memory. */
+/** Creates an empty memory store and a new object sharing one clock. `evicts` evicts the object between commands. */
 export function emptySides(runtime: Runtime, evicts: boolean): Sides {
   const database = createDatabase();
   const now = () => sides.now;
@@ -41,7 +41,7 @@ function objectSide(runtime: Runtime, now: () => number, evicts: boolean): Side 
   };
 }
 
-/** A socket keeps its order, so after its mark nothing is on its way. */
+/** Waits for each socket's marker. Sockets preserve order, so all earlier messages have arrived by then. */
 async function untilMarked(sockets: number, mark: () => Promise<number>): Promise<void> {
   const { promise, resolve } = Promise.withResolvers<void>();
   let missing = sockets;

@@ -18,7 +18,7 @@ interface Sql {
   exec(query: string, ...values: unknown[]): Cursor;
 }
 
-/** What this class uses of a `DurableObjectState`. */
+/** The subset of `DurableObjectState` this class uses. */
 type State = ObjectState & {
   readonly id: { toString(): string };
   readonly storage: { readonly sql: Sql; deleteAll(): Promise<void> };
@@ -26,11 +26,11 @@ type State = ObjectState & {
   abort(): void;
 };
 
-/** What has happened to an object, over all its instances. */
+/** Statistics across all instances of an object. */
 interface Tally {
   instances: number;
   alarms: number;
-  /** Kept from `takeRows` until the next `fill`. */
+  /** Collected from `takeRows` until the next `fill`. */
   cursors?: Cursor[];
 }
 
@@ -39,7 +39,7 @@ export type WatchMethod = Exclude<keyof WatchedObject, keyof HoldfastObject>;
 const tallies = new Map<string, Tally>();
 const realNow = Date.now;
 
-/** `HoldfastObject` as it is, with methods by which tests look at it. */
+/** `HoldfastObject` with extra methods for tests. */
 export class WatchedObject extends HoldfastObject {
   readonly #state: State;
   readonly #tally: Tally;
@@ -94,7 +94,7 @@ export class WatchedObject extends HoldfastObject {
     return this.#exec(query, ...values).toArray();
   }
 
-  /** The rows since the last call, as Cloudflare bills them. */
+  /** Counts rows read and written since the last call, as Cloudflare bills them. */
   takeRows() {
     const { cursors = [] } = this.#tally;
     this.#tally.cursors = [];
@@ -102,10 +102,10 @@ export class WatchedObject extends HoldfastObject {
     return { read: sum("rowsRead"), written: sum("rowsWritten") };
   }
 
-  /** Runs the commands on this object's storage and saves once, since so many requests would take a minute. */
+  /** Writes directly to storage and saves once, because individual requests would take a minute. */
   async fill(namespace: string, from: number, to: number, isFinished: boolean): Promise<void> {
     const { storage } = this.#state;
-    // So many cursors would make workerd pause for its garbage.
+    // Retaining this many cursors would cause garbage collection pauses in workerd.
     delete this.#tally.cursors;
     const database = new StoredDatabase(storage, commandChannels(this.#state));
     const store = commandStore("fill()", async (call) => execute(database, Date.now(), call));
@@ -114,17 +114,17 @@ export class WatchedObject extends HoldfastObject {
     await ensureSweep(storage, Date.now());
   }
 
-  /** Empties the storage, while this instance lives on. */
+  /** Clears storage without restarting the instance. */
   empty(): Promise<void> {
     return this.#state.storage.deleteAll();
   }
 
-  /** Has workerd ring the alarm at once, since its own clock does not follow that of a test. */
+  /** Fires the alarm immediately, because workerd's alarms don't follow the test clock. */
   ring(): Promise<void> {
     return this.#state.storage.setAlarm(realNow());
   }
 
-  /** Local workerd has no allowances. So the next setting of the alarm fails with this message instead. */
+  /** Makes the next `setAlarm` fail with `message`, simulating quotas that local workerd doesn't have. */
   refuseNextAlarm(message: string): void {
     const { storage } = this.#state;
     const { setAlarm } = storage;
@@ -134,14 +134,14 @@ export class WatchedObject extends HoldfastObject {
     };
   }
 
-  /** Sends a mark after all that each socket has been sent, and returns how many. */
+  /** Sends `MARK` to every open socket and returns the socket count. */
   mark(): number {
     const sockets = this.#openSockets();
     for (const socket of sockets) socket.send(MARK);
     return sockets.length;
   }
 
-  /** Ends this instance in the middle of its work, as a deployment does. */
+  /** Aborts this instance mid-request, as a deployment would. */
   crash(): void {
     this.#state.abort();
   }

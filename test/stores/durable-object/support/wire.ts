@@ -1,29 +1,29 @@
-// What travels between the tests and their Worker, as JSON.
+// JSON messages between the tests and their Worker.
 
-/** A request for an object, or a call of a method of `WatchedObject` or of `in-worker.ts`. */
+/** A request to an object, or a call to a `WatchedObject` or `in-worker.ts` method. */
 export interface Call {
-  /** The name of the object. Without it, the method is one of `in-worker.ts`. */
+  /** The object's name. Omit it to call an `in-worker.ts` method. */
   readonly object?: string;
   readonly method: string;
   readonly args: readonly unknown[];
-  /** Stops the clock of the Worker and its objects at this time. Without it, the clock is real. */
+  /** Freezes the clock for the Worker and its objects. Default: real time. */
   readonly now?: number | undefined;
-  /** Afterwards removes the object from memory as hibernation does, which keeps its sockets. */
+  /** Evicts the object after the call but keeps its sockets open, like hibernation. */
   readonly evicts?: boolean | undefined;
 }
 
-/** The result of the method `fetch`. */
+/** The result of a `fetch` call. */
 export interface Fetched {
   readonly status: number;
   readonly headers: [string, string][];
   readonly text: string;
 }
 
-/** `error` has the properties by which Cloudflare says whether to try again. */
+/** `error` includes Cloudflare's properties that indicate whether to retry. */
 export type Answer = { readonly result?: unknown } | { readonly error: { readonly message: string } };
 
-/** Where an object takes the calls of its methods. */
+/** The URL for `WatchedObject` method calls. */
 export const WATCH_URL = "https://watch.invalid/";
 
-/** What `WatchedObject.mark` sends. No store ever sees it. */
+/** Sent by `WatchedObject.mark` and never delivered to a store. */
 export const MARK = "the test's mark";

@@ -1,4 +1,4 @@
-// The Worker of these tests. It passes the calls and sockets of `binding.ts` on, and runs `in-worker.ts`.
+// The test Worker. It forwards calls and sockets from `binding.ts` and runs `in-worker.ts`.
 // @ts-expect-error Only workerd has this module, with the flag `unsafe_module`.
 import unsafe from "workerd:unsafe";
 import type { HoldfastBinding } from "../../../../packages/sdk/stores/durable-object/index.ts";
@@ -18,7 +18,7 @@ interface Context {
   waitUntil(work: Promise<unknown>): void;
 }
 
-// The objects share this isolate, and so its clock.
+// The objects share this isolate, so this also overrides their clock.
 const realNow = Date.now;
 let stoppedAt: number | undefined;
 Date.now = () => stoppedAt ?? realNow();

@@ -1,4 +1,4 @@
-// Classes that a user may bind by mistake. Each has a binding of its name.
+// Classes a user might bind by mistake. Each has a binding with the same name.
 import { HoldfastObject } from "../../../../packages/sdk/stores/durable-object/index.ts";
 
 export class WithoutSqlite extends HoldfastObject {}

@@ -11,21 +11,21 @@ import {
 import { Disagreement } from "./judge.ts";
 import { type RedisSides, startSides } from "./sides.ts";
 
-// Runs each script on two servers: with its fast path, and without. Both must send the same commands with the same
-// arguments in the same order, and give the same reply. So they also leave the same bytes and TTLs, wherever they are stopped.
+// Runs each script on two servers, with and without its fast path. Both must issue identical commands in the same order
+// and return the same reply, so they leave the same bytes and TTLs wherever they're interrupted.
 
 const FAST_PATH = pathOfModule("locks.fast-path");
 const READ = "local function read()\n";
 const GENERAL_READ = "function Lock.read(keys, kind, capacity)\n";
 
-/** Changes the one place of a text that has `find`. */
+/** Replaces `find`, which must occur exactly once. */
 export function replaceOnce(text: string, find: string, replacement: string): string {
   if (text.split(find).length !== 2)
     throw new Error(`the Lua does not have exactly one ${JSON.stringify(find)}`);
   return text.replace(find, () => replacement);
 }
 
-/** Returns `[reply, the commands as lists of texts, 1 if the general way has read a lock]`. */
+/** The wrapped script returns `[reply, commands as string arrays, 1 if the general path read a lock]`. */
 const traced = (source: string) => `
 local commands, is_general, real = {}, 0, redis
 local function noting(call)
@@ -44,7 +44,7 @@ end
 local reply = body()
 return { reply, commands, is_general }`;
 
-/** The traced scripts that have a fast path, by name. */
+/** Builds traced versions of the scripts with a fast path, keyed by name. */
 function buildScripts(read: ReadFile): Map<string, Script> {
   const link = createLinker((path) =>
     path === pathOfModule("locks.lock")
@@ -64,13 +64,13 @@ function buildScripts(read: ReadFile): Map<string, Script> {
 }
 
 export interface BothWays {
-  /** For the judge. Its server is both servers, and fails if they differ. */
+  /** Sides for the differential test. `server` wraps both servers and fails if they differ. */
   emptySides(): RedisSides;
-  /** How often the fast path has answered, for each script that has one. */
+  /** How many requests the fast path handled, per script. */
   readonly answered: ReadonlyMap<string, number>;
 }
 
-/** The result builds the scripts with a fast path from the files that `read` returns. */
+/** The returned function builds the fast-path scripts from the files that `read` returns. */
 export async function startBothWays(): Promise<(read?: ReadFile) => BothWays> {
   const [emptyFast, emptyGeneral] = [await startSides(), await startSides()];
   const generalScripts = buildScripts((path) =>

@@ -18,12 +18,12 @@ import { Disagreement } from "./judge.ts";
 import type { LockTrial } from "./locks/trial.ts";
 import { NAMESPACE, type Sides } from "./sides.ts";
 
-// All in which the scripts may differ from the memory store. Everything else must be equal.
+// The allowed differences between the Lua scripts and the memory store. Everything else must match.
 
-// 1. How long something is remembered. The memory store keeps it exactly as long as is promised. The server may keep it
-// longer, since exact times would cost commands, but never shorter.
+// 1. Retention. The memory store keeps data exactly as long as guaranteed. The server may keep it longer, because exact
+//    expiration would cost extra commands, but never expires it early.
 
-/** Deletes the keys of what the memory store has forgotten. @throws Disagreement if one of them would never expire. */
+/** Deletes server keys for data the memory store has dropped. @throws Disagreement if a key has no TTL. */
 export function forgetOnServer({ call }: Sides, keys: readonly string[]): void {
   if (!call || keys.length === 0 || call("EXISTS", ...keys) === 0) return;
   for (const key of keys) {
@@ -32,10 +32,10 @@ export function forgetOnServer({ call }: Sides, keys: readonly string[]): void {
   }
 }
 
-/** The server shows the schedule of a job that has stopped for this much longer. The clock jumps over that time. */
+/** How much longer the server reports a stopped job's schedule. The test clock skips this period. */
 export const SCHEDULE_SPARE_MS = 900_000;
 
-/** Whether a request would repeat an attempt or a call that the memory store no longer remembers. It is not sent. */
+/** Whether a request retries an attempt or call that the memory store no longer tracks. Such requests aren't sent. */
 export function isTooLate(trial: LockTrial, name: string, id: string): boolean {
   const lock = trial.lock(name);
   if (lock?.outcomes.has(id)) return false;
@@ -43,26 +43,28 @@ export function isTooLate(trial: LockTrial, name: string, id: string): boolean {
   return trial.outcomes.has(`${name} ${id}`) || (trial.cancelled.has(`${name} ${id}`) && !isCancelled);
 }
 
-// 2. Batches. The memory store serves all waiters that fit at once. A script serves a limited number and leaves the rest
-// to the next one, so it may answer before it has finished. A script also ends at most 250 expired leases. No sequence
-// has that many: test/stopped-scripts/bounds.test.ts covers them.
+// 2. Batches. The memory store serves all waiters that fit in one step. A script serves a limited number and leaves the
+//    rest to the next script, so it may reply before all are served. A script also removes at most 250 expired leases.
+//    No sequence has that many, so test/stopped-scripts/bounds.test.ts covers that limit.
 
-/** The fewest waiters that one script serves, when it is about two names. */
+/** The smallest batch size, used when a script operates on two locks. */
 export const BATCH = 6;
 
-/** Runs scripts that only continue, as the waiter would that was told to ask. */
+/** Runs extra scripts to serve the remaining batches, as a waiter told to poll would. */
 export async function finishBatches({ server }: Sides, name: string, waiters: number): Promise<void> {
   const commands = lockCommands(server.store, NAMESPACE, undefined);
   for (let served = 0; served < waiters; served += BATCH) await commands.inspect(name, 1, {});
 }
 
-// 3. How absent waiters are found. The memory store knows which lease was a reservation, and who listens and polls. The
-// scripts infer that, and after a missed reservation they grant the lock only to a waiter that asks (a roll call). So
-// after an expiry the next request is that of the first live waiter, as in real use. Both must then skip the same dead
-// waiters of a mutex. Where the evidence is unclear, those waiters leave the queue before time passes.
+// 3. Detecting absent waiters. The memory store knows which leases are reservations and which waiters are subscribed or
+//    polling. The scripts infer this, and after a missed reservation they only grant the lock to a waiter that polls (a
+//    roll call). After a lease expires, the test therefore has the first live waiter send the next request, as in real
+//    use. Both stores must then skip the same dead waiters on a mutex. Ambiguous waiters are canceled before the clock
+//    advances.
 //
-// So the roll call is not compared for a frozen waiter, which has an open stream but never answers. The memory store
-// spends a claim window on each of those, the scripts 3/4 of one on each of their clients. The simulation freezes clients.
+// As a result, roll calls aren't compared for frozen waiters, which have an open stream but never respond. The memory
+// store waits one claim window per frozen waiter, while the scripts wait 3/4 of a window per frozen client. The
+// simulation covers frozen clients.
 
 /** The waiter that polls after a lease has expired. */
 export function firstLiveWaiter(trial: LockTrial, lock: Lock): Waiter | undefined {
@@ -70,7 +72,7 @@ export function firstLiveWaiter(trial: LockTrial, lock: Lock): Waiter | undefine
   return listQueue(lock).find((waiter) => !hasTimedOut(waiter, step.now) && !isDead(trial, waiter));
 }
 
-/** A waiter that must leave the queue before the clock is set to `then`, since the sides might treat it differently. */
+/** Finds a waiter to cancel before the clock advances to `then`, because the stores might treat it differently. */
 export function findUnclearWaiter(trial: LockTrial, lock: Lock, then: number): Waiter | undefined {
   const queue = listQueue(lock);
   const expiring = lock.holders.filter(({ expiresAt }) => expiresAt <= then);
@@ -84,7 +86,7 @@ export function findUnclearWaiter(trial: LockTrial, lock: Lock, then: number): W
         isReserved === looksReserved(fence, expiresAt) && terms.lockDelayMs === 0,
     );
   return lock.waiters.find((waiter) => {
-    // The scripts keep the place of a skipped waiter for a limited time.
+    // The scripts only keep a skipped waiter's position for a limited time.
     if (waiter.isSkipped) return then - waiter.askedAt > 60_000;
     if (expiring.length === 0) return false;
     if (hasTimedOut(waiter, then)) return queue.length >= BATCH || queue.some((one) => isDead(trial, one));
@@ -92,7 +94,10 @@ export function findUnclearWaiter(trial: LockTrial, lock: Lock, then: number): W
   });
 }
 
-/** A skipped waiter that returns to an empty queue gets a new ticket from the scripts, and keeps its old one in memory. */
+/**
+ * A skipped waiter returning to an empty queue gets a new ticket from the scripts but keeps its old one in the memory
+ * store.
+ */
 export function returnsToEmptyQueue(trial: LockTrial, name: string, attempt: string): boolean {
   const lock = trial.lock(name);
   if (!lock || !findWaiter(lock, attempt)?.isSkipped) return false;
@@ -104,24 +109,24 @@ function isDead({ sides }: LockTrial, { terms }: Waiter): boolean {
 }
 
 /**
- * Whether a message must be the same on both sides. Scripts also publish to find out who listens, and tell more waiters
- * when to poll. So of `first`, only what the first waiter knows in the end is compared.
+ * Whether a message must match in both stores. The scripts also publish `ping` to detect subscribers, and send `first`
+ * to more waiters. For `first`, only the first waiter's final poll time is compared.
  */
 export function isComparedMessage(type: string | undefined): boolean {
   return type !== "first" && type !== "ping";
 }
 
-// 4. Details.
+// 4. Minor differences.
 
-/** The server orders the runs of one millisecond by their ids, the memory store by their arrival. */
+/** The server orders runs within a millisecond by ID, while the memory store orders them by arrival. */
 export const JOB_PAUSE_MS = 1;
 
-/** The server knows only the millisecond of a resize, and takes all waiters of that millisecond for earlier ones. */
+/** The server records a resize in milliseconds and assumes waiters from the same millisecond arrived before it. */
 export const RESIZE_PAUSE_MS = 1;
 
 export function comparableReply(reply: unknown): unknown {
   if (Array.isArray(reply)) return reply.map(comparableReply);
-  // To the scripts of locks, a latch is any key of another type.
+  // The lock scripts can't distinguish a latch from any other non-lock key.
   if (typeof reply === "string")
     return reply.replace(/as a latch of capacity \d+/, "by something that is not a lock");
   return Object(reply).holders ? comparableInspection(reply as InspectReply) : reply;
@@ -130,10 +135,10 @@ export function comparableReply(reply: unknown): unknown {
 function comparableInspection({ closedUntil, holders, waiters, ...lock }: InspectReply): unknown {
   return {
     ...lock,
-    // The server may still show a lock-delay that is over.
+    // The server may still report an expired lock-delay.
     closedUntil: closedUntil > lock.serverNow ? closedUntil : 0,
     holders: holders.map((holder) => comparableHolder(lock.kind, holder)),
-    // See 3.
+    // See difference 3 (absent waiters).
     waiters: waiters.map(({ gone: _, ...waiter }) => waiter),
   };
 }
@@ -142,7 +147,7 @@ export function comparableSummary({ holder, ...lock }: ListedLock): unknown {
   return { ...lock, holder: holder && comparableHolder(lock.kind, holder) };
 }
 
-/** Of many holders, the server knows the time of the last renewal only for the latest. */
+/** With multiple holders, the server only knows the latest holder's renewal time. */
 function comparableHolder<Holder extends { renewedAt?: number | undefined }>(
   kind: string,
   holder: Holder,
@@ -150,7 +155,7 @@ function comparableHolder<Holder extends { renewedAt?: number | undefined }>(
   return kind === "mutex" ? holder : { ...holder, renewedAt: undefined };
 }
 
-/** The expiry of a result is exact. That of any other record may be later on the server. */
+/** Results expire at an exact time. Other records may expire later on the server. */
 export function comparableTasks(reply: unknown): unknown {
   const { records } = Object(reply) as { records?: readonly (TaskRecord | null)[] };
   const comparable = (record: TaskRecord | null) =>
@@ -160,7 +165,7 @@ export function comparableTasks(reply: unknown): unknown {
   return records ? { ...Object(reply), records: records.map(comparable) } : reply;
 }
 
-/** Skipped deliveries can keep a history longer than its job. The server may then take the last success from the runs. */
+/** Skipped deliveries can make a history outlive its job. The server may then derive the last success from the runs. */
 export function comparableJobReply(reply: unknown): unknown {
   const { jobs, runs, lastSucceededAt } = Object(reply) as Partial<JobPage & JobHistory>;
   if (jobs) return { ...Object(reply), jobs: jobs.map(comparableJobReply) };

@@ -8,8 +8,9 @@ import { readFile } from "../../../../scripts/lua/sources.ts";
 import { MUTANTS } from "../../../../tools/simulation/mutants/list/index.ts";
 import { type BothWays, replaceOnce, startBothWays } from "./both-ways.ts";
 
-// The judge sends each state that it reaches down both ways (seeds.ts). Here are the borders of the fast path, which random
-// moves seldom hit, and records that only other versions write: each differs from a plain record in one field.
+// The differential test (seeds.ts) compares the fast and general paths in every state it reaches. This file adds edge
+// cases that random moves rarely hit and records that only other versions write. Each differs from a plain record in
+// one field.
 
 const RECEIPT = "{n}:receipt:mine";
 const KEYS = ["{n}", "{n}:queue", "{n}:holders", "{n}:expiries", "{n}:gone"];
@@ -119,7 +120,7 @@ const REQUESTS: readonly Request[] = [
   [ofCron.finishAndReleaseJobScript, JOB_KEYS, ["mine", "owner", FENCE, ...JOB_END]],
 ];
 
-/** Sends each request to each record, and to a name without one. Rejects where the two ways differ. */
+/** Runs every request against every record, including a missing one. Rejects if the two paths differ. */
 async function tryAll({ emptySides }: BothWays): Promise<void> {
   for (const record of [undefined, ...listRecords(emptySides().now)])
     for (const [script, moreKeys, args] of REQUESTS) {

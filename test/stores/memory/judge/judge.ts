@@ -3,29 +3,29 @@ import { createRandom, type Random } from "../../../../packages/dev/testing/rand
 import { HoldfastError } from "../../../../packages/sdk/core/index.ts";
 import type { Side, Sides } from "./sides.ts";
 
-// Sends the same sequence of requests to the memory store and to the scripts on a real server, and compares all that a
-// client can see. `differences.ts` has everything in which they may differ.
+// A differential test that sends the same requests to the memory store and the Lua scripts on a real server, then
+// compares everything a client can observe. `differences.ts` lists the allowed differences.
 
-/** A request, the opening of a stream, or time that passes. A move that occurs again is a repetition by the network. */
+/** A request, a stream opening, or a clock advance. Repeating a move simulates a network duplicate. */
 export interface Move<Trial> {
-  /** One line of a report. */
+  /** The move's line in a failure report. */
   readonly text: string;
   /** @throws Disagreement */
   play(trial: Trial): Promise<void>;
 }
 
-/** A family of commands. `Trial` is what it knows during one sequence. */
+/** A family of commands under test. `Trial` is its state during one sequence. */
 export interface Subject<Trial> {
-  /** Rare states that no sequence has reached yet. A long run must reach them all, or it proves too little. */
+  /** Rare states that no sequence has reached yet. A long run must reach them all for adequate coverage. */
   readonly unreached?: ReadonlySet<string>;
   begin(sides: Sides): Trial | Promise<Trial>;
-  /** Its `next` draws the next move. It looks at the trial, so that most moves change something. */
+  /** Creates a random move generator. `next` inspects the trial so that most moves have an effect. */
   drawer(random: Random): { next(trial: Trial): Move<Trial> };
 }
 
 export class Disagreement extends Error {}
 
-/** @throws Disagreement unless both are equal. */
+/** @throws Disagreement if the values differ. */
 export function agree(what: string, memory: unknown, server: unknown): void {
   if (isDeepStrictEqual(memory, server)) return;
   const show = (value: unknown) => inspect(value, { depth: 6, breakLength: 200, sorted: true });
@@ -35,9 +35,10 @@ export function agree(what: string, memory: unknown, server: unknown): void {
 }
 
 /**
- * Sends a request to both sides, and returns their answers. An error of the library is an answer.
+ * Sends a request to both stores and returns their responses. Holdfast errors other than `unavailable` are treated as
+ * responses.
  *
- * @throws Disagreement if the server is no Redis, and its answer differs.
+ * @throws Disagreement if the server isn't Redis and its response differs.
  */
 export async function askBoth<T>(
   { memory, server, call }: Sides,
@@ -55,7 +56,7 @@ export async function askBoth<T>(
   return plain;
 }
 
-/** Leaves out the properties that are `undefined`, as the JSON of a Durable Object does. */
+/** Omits `undefined` properties, like a Durable Object's JSON responses. */
 function withoutUndefined(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withoutUndefined);
   if (value?.constructor !== Object) return value;
@@ -63,7 +64,7 @@ function withoutUndefined(value: unknown): unknown {
   return Object.fromEntries(defined.map(([key, field]) => [key, withoutUndefined(field)]));
 }
 
-/** Plays the sequence of a seed. Returns `undefined` if the sides agree, otherwise the shortest sequence that shows it. */
+/** Runs a seed's sequence. Returns `undefined` if the stores agree, or a report with the minimized failing sequence. */
 export async function judge<Trial>(
   subject: Subject<Trial>,
   emptySides: () => Sides,
@@ -91,7 +92,7 @@ async function disagreementAt<Trial>(move: Move<Trial>, trial: Trial): Promise<D
   }
 }
 
-/** Removes moves, in ever smaller groups, for as long as the sides still disagree. */
+/** Shrinks a failing sequence by removing progressively smaller groups of moves. */
 async function report<Trial>(
   subject: Subject<Trial>,
   emptySides: () => Sides,
@@ -115,7 +116,6 @@ async function report<Trial>(
   return [`seed ${seed}:`, ...lines, shortest.disagreement.message].join("\n");
 }
 
-/** Draws one of the choices, each as often as its weight says. */
 export function drawWeighted<T>(
   random: Random,
   choices: readonly (readonly [weight: number, choice: T])[],
@@ -133,7 +133,7 @@ export function drawWeighted<T>(
 
 const DAYS_MS = 3 * 86_400_000;
 
-/** A jump of time from a millisecond to days. Many end just before, at or just after one of the `deadlines`. */
+/** Picks a clock advance from a millisecond to days, often landing just before, at, or just after a deadline. */
 export function drawJump(random: Random, now: number, deadlines: readonly number[]): number {
   const ahead = deadlines.filter((time) => time > now && Number.isFinite(time)).sort((a, b) => a - b);
   const toDeadline = (time = now) => time - now + random.whole(-1, 1);

@@ -24,12 +24,12 @@ async function skipWaiter(sides: RedisSides, { store, listen }: Side): Promise<v
   await listen("heavy", true);
   await ask(sides, store, "heavy", 2);
   await lockCommands(store, NAMESPACE, undefined).release([{ name: "pool", fence: 0 }], claim("leaves"), {});
-  // The reservation of the dead waiter expires, and the one behind it seems dead, too.
+  // The dead waiter's reservation expires, and the next waiter also appears dead.
   sides.now += CLAIM_MS;
   expect(await ask(sides, store, "heavy", 2)).toMatchObject(FIRST_IN_QUEUE);
 }
 
-/** A store whose scripts fail at the command after so many. */
+/** A store whose scripts fail after running `commands` Redis commands. */
 function stoppingAfter({ call }: RedisSides, commands: number): Store {
   const prelude = `
     local real, left = redis, ${commands}

@@ -5,8 +5,8 @@ import type { Sides } from "./sides.ts";
 import { SUBJECTS } from "./subjects.ts";
 
 /**
- * Registers a test for each subject. A script with a fast path also runs without it, in each state that they reach.
- * `HOLDFAST_PROPERTY_SEED=7` draws other sequences.
+ * Registers a differential test per subject. Scripts with a fast path also run without it in every state reached. Set
+ * `HOLDFAST_PROPERTY_SEED=7` for different sequences.
  */
 export function judgeSeeds(count: number, length: number, { mustReachAll = false } = {}): void {
   const first = (Number(process.env.HOLDFAST_PROPERTY_SEED ?? 1) - 1) * count + 1;

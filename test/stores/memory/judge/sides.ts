@@ -6,30 +6,30 @@ import { storeOver } from "../../../../packages/sdk/stores/memory/memory-store.t
 export const NAMESPACE = "judged";
 const START_MS = Date.UTC(2030, 0, 1);
 
-/** One of the two stores that are compared. */
+/** One of the two stores being compared. */
 export interface Side {
   readonly store: Store;
-  /** Opens or closes the stream of a channel, which is given without its namespace. */
+  /** Opens or closes a channel's stream. `channel` excludes the namespace. */
   listen(channel: string, isOpen: boolean): Promise<void>;
   /** Returns what open streams have received since the last call. */
   received(): Promise<string[]>;
 }
 
-/** An empty memory store and an empty server, with one clock. */
+/** An empty memory store and an empty server sharing one clock. */
 export interface Sides {
   /** Milliseconds since the epoch. Only the test changes it. */
   now: number;
   readonly memory: Side;
-  /** What the memory store has. Tests read it to draw moves that matter, and never change it. */
+  /** The memory store's state. Tests read it to pick useful moves but never modify it. */
   step(): Step;
   readonly server: Side;
-  /** Sends a plain command to the server. A server without it is no Redis: it runs the memory store's own code. */
+  /** Sends a raw Redis command. Absent if the server isn't Redis and runs the memory store's code instead. */
   readonly call?: ValkeyConnection["call"];
 }
 
 export type RedisSides = Required<Sides>;
 
-/** Starts a real Valkey in this process. Each call of the result empties it, and sets its clock back. */
+/** Starts Valkey in-process. The returned function clears its data and resets its clock. */
 export async function startSides(): Promise<() => RedisSides> {
   let current: Pick<Sides, "now"> = { now: START_MS };
   const valkey = await bootValkey(() => current.now);
@@ -52,7 +52,6 @@ export async function startSides(): Promise<() => RedisSides> {
   };
 }
 
-/** The side of a store that can subscribe. */
 export function subscribingSide(store: Store): Side {
   const streams = new Map<string, AbortController>();
   const messages: string[] = [];

@@ -3,7 +3,7 @@ import { chooseLockName, taskLock } from "../../../../../packages/sdk/runs/comma
 import type { BeginAsk } from "../../../../../packages/sdk/runs/commands/task-commands.ts";
 import { claimOf, type Delivery, describe, type Ending, type JobMove, withLease } from "./moves.ts";
 
-// The requests of `once` and of jobs that travel with the grant and the release of a lock.
+// `once` and job requests that piggyback on acquiring or releasing a lock.
 
 export function acquireAndBegin(
   delivery: Delivery,

@@ -28,9 +28,9 @@ function subject(tasks: readonly Task[]): Subject<JobTrial> {
 class Drawer {
   readonly #random: Random;
   readonly #tasks: readonly Task[];
-  /** The options that most deliveries of this sequence have. */
+  /** The options used by most deliveries in this sequence. */
   readonly #usual: Options;
-  /** The requests that each delivery has still to send. */
+  /** Each delivery's remaining requests. */
   #plans: JobMove[][] = [];
   readonly #played: JobMove[] = [];
 
@@ -56,7 +56,7 @@ class Drawer {
     return drawWeighted<() => JobMove | undefined>(random, [
       [plan ? 3 : 30, () => void this.#plans.push(this.#plan())],
       [30, () => plan?.shift()],
-      // A request is lost, or overtaken by the next.
+      // Drop or reorder a request.
       [2, () => void plan?.shift()],
       [2, () => plan?.splice(1, 1)[0]],
       [5, () => this.#played.at(-random.whole(1, 12))],
@@ -76,7 +76,7 @@ class Drawer {
     if ("job" in delivery.task && random.chance(0.5)) return this.#carriedJobPlan(delivery);
     const rounds = random.pick([[1], [1], [1, 2]]).flatMap((round) => {
       const ending = drawEnding(random, delivery.task);
-      // A run that was given up may still succeed.
+      // An abandoned run may still succeed.
       const late = ending.state === "abandoned" && random.chance(0.5) ? [LATE_SUCCESS] : [];
       const finishes = [ending, ...late].map((one) => moves.finish(delivery, round, one));
       return [moves.begin(delivery, round, this.#ends()), ...finishes];

@@ -6,7 +6,7 @@ import { JOB, type JobTrial } from "./trial.ts";
 
 export type JobMove = Move<JobTrial>;
 
-/** One call of `cron.run` or `once`: what all its requests have in common. */
+/** The fields shared by all requests in one `cron.run` or `once` call. */
 export type Delivery = Omit<BeginAsk, "fence" | "round" | "held" | "ends">;
 
 export type Ending = Pick<FinishAsk, "state" | "result" | "resultTypes" | "remembered" | "error"> &
@@ -21,7 +21,7 @@ export function acquire(delivery: Delivery, ttlMs: number): JobMove {
   return {
     text: `${delivery.id} tries to lock ${name} for ${ttlMs} ms`,
     async play(trial) {
-      // Repeated acquires are judged with locks.
+      // The lock sequences already cover retried acquires.
       if (trial.fences.has(delivery.id)) return;
       const reply = await trial.send(({ locks }) =>
         locks.acquire(mutex(name), claimOf(delivery), { ...UNQUEUED, ttlMs }, "try", 0, {}),
@@ -31,7 +31,7 @@ export function acquire(delivery: Delivery, ttlMs: number): JobMove {
   };
 }
 
-/** A request that only a delivery with a lease can send. That lease may have ended since. */
+/** A request that's only sent if the delivery acquired a lease, which may have since ended. */
 export function withLease(
   delivery: Delivery,
   text: string,
@@ -75,9 +75,9 @@ export function finish(delivery: Delivery, round: number, ending: Ending): JobMo
   );
 }
 
-/** Reopens an occurrence, or forgets a key of `once`. */
+/** Reopens an occurrence or deletes a `once` key. */
 export function reset(task: Task, force: boolean): JobMove {
-  // Only two ids, so that requests are repeated.
+  // Using only two IDs produces duplicate requests.
   const id = force ? "one-call" : "another-call";
   return {
     text:
@@ -89,7 +89,7 @@ export function reset(task: Task, force: boolean): JobMove {
   };
 }
 
-/** Forgets the result of one delivery, and no other. */
+/** Deletes only this delivery's result. */
 export function forgetResultOf(delivery: Delivery): JobMove {
   const { task, id } = delivery;
   return withLease(delivery, "has its result forgotten", (trial, fence) =>

@@ -38,13 +38,13 @@ interface Commands {
   readonly locks: LockCommands;
 }
 
-/** One sequence of moves on the occurrences of a job, or on keys of `once`. */
+/** State for one sequence of moves on a job's occurrences or on `once` keys. */
 export class JobTrial {
   readonly sides: Sides;
   readonly tasks: readonly Task[];
   /** The fencing token of each delivery that got its lock. */
   readonly fences = new Map<string, number>();
-  /** The attempt that each call of `once` has begun with its lock. */
+  /** The attempt number each `once` call started when it acquired its lock. */
   readonly attempts = new Map<string, number>();
 
   constructor(sides: Sides, tasks: readonly Task[]) {
@@ -57,7 +57,7 @@ export class JobTrial {
       for (const task of this.tasks) await side.listen(onceChannel(taskLock(task)), true);
   }
 
-  /** Sends a request, and compares its replies, its notifications, and the tasks and the history after it. */
+  /** Sends a request to both stores and compares replies, notifications, tasks, and history. */
   async send<T>(request: (commands: Commands) => Promise<T>): Promise<T | string> {
     const { sides } = this;
     const [memory, server] = await askBoth(sides, ({ store }) =>
@@ -92,13 +92,13 @@ export class JobTrial {
     agree("the history", comparableJobReply(history[0]), comparableJobReply(history[1]));
   }
 
-  /** Whether a lease is over, and its lock no longer remembers it although it is in use. See `differences.ts`. */
+  /** Whether a lease has ended and its lock, though still in use, no longer tracks it. See `differences.ts`. */
   isTooLate(name: string, id: string): boolean {
     const lock = findLock(this.sides.step(), name);
     return lock !== undefined && this.fences.has(id) && !findHolder(lock, id) && !lock.outcomes.has(id);
   }
 
-  /** When the memory store will forget something, or treat it differently. */
+  /** Times when the memory store's data expires or changes state. */
   deadlines(): number[] {
     const step = this.sides.step();
     const job = jobs(step).get(JOB);

@@ -21,7 +21,10 @@ const TTLS = [
   [300, 30_000, 3_600_000, DAY_MS],
 ];
 
-/** Draws what callers ask for. Each sequence has its own: a crowd with long leases reaches other states than a few. */
+/**
+ * Generates random lock requests. Settings vary per sequence because many callers with long leases reach different
+ * states than a few callers do.
+ */
 export class Callers {
   readonly #random: Random;
   readonly #ttls: readonly number[];
@@ -82,7 +85,7 @@ export class Callers {
       const writes = random.chance(1 / (this.#permits + 1));
       return { name, kind, capacity, weight: writes ? capacity : 1, mode: writes ? "exclusive" : "shared" };
     }
-    // During a deployment, callers pass different numbers.
+    // During a deployment, callers can disagree on the capacity.
     const capacity = this.#permits + (random.chance(0.1) ? 2 : 0);
     const weight = random.chance(0.85) ? 1 : random.whole(1, capacity);
     return { name, kind, capacity, weight, mode: "shared" };

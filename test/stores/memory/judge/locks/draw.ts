@@ -20,14 +20,14 @@ const RARE_STATES: Readonly<Record<Kind, readonly RareState[]>> = {
   latch: [],
 };
 
-/** Sequences in which names are used as one kind, but for a few mistakes. */
+/** Generates sequences that use one kind of lock, with occasional mismatches. */
 export function locks(kind: Kind): Subject<LockTrial> {
   const unreached = new Set(RARE_STATES[kind]);
   return {
     unreached,
     async begin(sides) {
       const trial = new LockTrial(sides, (state) => unreached.delete(state));
-      // The waiters of the first client are dead until its stream opens.
+      // The first client's waiters appear dead until its stream opens.
       for (const channel of [...CHANNELS.slice(1), ...NAMES.map(latchChannel)])
         await moves.stream(channel, true).play(trial);
       return trial;
@@ -36,7 +36,7 @@ export function locks(kind: Kind): Subject<LockTrial> {
   };
 }
 
-/** An attempt that has arrived, and its `acquire`. */
+/** An attempt that has already started, and its `acquire` move. */
 interface Arrived extends Attempt {
   readonly acquire: LockMove;
 }
@@ -67,7 +67,7 @@ class Drawer {
     }
   }
 
-  /** Returns `undefined` if nobody can make the move that was drawn. */
+  /** Returns `undefined` if no caller can make the chosen move. */
   #draw(trial: LockTrial, name: string): LockMove | undefined {
     const random = this.#random;
     const { now } = trial.sides;
@@ -147,7 +147,7 @@ class Drawer {
   }
 }
 
-/** Another process that knows the id of the attempt, but not its owner token. */
+/** Simulates another process that knows the attempt ID but not the owner token. */
 function asStranger(attempt: Attempt): Attempt {
   return { ...attempt, claim: { ...attempt.claim, owner: "a-stranger" } };
 }

@@ -11,12 +11,12 @@ import type { LockTrial } from "./trial.ts";
 
 export type LockMove = Move<LockTrial>;
 
-/** An attempt for one name, or for several mutexes. */
+/** An attempt to acquire one lock or multiple mutexes. */
 export interface Attempt extends Request {
   readonly names: readonly string[];
 }
 
-/** A request with the id of an attempt or a call. It is not sent if it would come too late to be recognized. */
+/** A request with an attempt or call ID. It's skipped if it's too late to be recognized as a retry. */
 export function request(
   text: string,
   names: readonly string[],
@@ -32,7 +32,6 @@ export function request(
   return move;
 }
 
-/** An acquire of one name or several. */
 export function acquireRequest(
   text: string,
   { names, claim }: Attempt,
@@ -110,7 +109,7 @@ export function resize(target: Target, call: string): LockMove {
   );
 }
 
-/** Ends all leases, or `only` that of an attempt, named by its hash or its fencing token. */
+/** Revokes all leases, or just the one that `only` identifies by attempt hash or fencing token. */
 export function forceRelease(
   name: string,
   call: string,

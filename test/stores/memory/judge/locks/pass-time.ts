@@ -2,7 +2,7 @@ import { BATCH, findUnclearWaiter, firstLiveWaiter, RESIZE_PAUSE_MS } from "../d
 import type { LockMove } from "./moves.ts";
 import { type LockTrial, NAMES } from "./trial.ts";
 
-/** Time passes without a request. `differences.ts` explains the steps around it. */
+/** Advances the clock. `differences.ts` explains the steps before and after. */
 export function passTime(ms: number): LockMove {
   return {
     text: `${ms} ms pass`,
@@ -35,7 +35,7 @@ async function cancelUnclearWaiters(trial: LockTrial, name: string, then: number
   }
 }
 
-/** Without waiters, an expired lease stays unnoticed until any other move. */
+/** Processes expirations for locks with waiters. Otherwise, an expired lease goes unnoticed until a later move. */
 async function catchUp(trial: LockTrial, name: string): Promise<void> {
   const lock = trial.lock(name);
   const waiting = trial.queue(name).length;

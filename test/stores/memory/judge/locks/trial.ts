@@ -20,15 +20,15 @@ export const NAMES = ["a", "b"];
 
 export type RareState = "a skipped waiter" | "a batch" | "more than 8 holders";
 
-/** One sequence of moves on locks and latches. */
+/** State for one sequence of moves on locks and latches. */
 export class LockTrial {
   readonly sides: Sides;
-  /** The latest fencing token of each attempt that was granted a name, by "name attempt". */
+  /** Each granted attempt's latest fencing token, keyed by "name attempt". */
   readonly fences = new Map<string, number>();
-  /** What the memory store has remembered at any time, as "name attempt", since it last forgot the name. */
+  /** Every "name attempt" the memory store has recorded since it last dropped that lock. */
   readonly outcomes = new Set<string>();
   readonly cancelled = new Set<string>();
-  /** When the server has told each waiter to poll, by its nonce. */
+  /** The poll time the server gave each waiter, keyed by nonce. */
   readonly #pollsAt = new Map<string, number>();
   readonly #unreachable = new Set<string>();
   readonly #arguments = new Map<object, unknown>();
@@ -39,7 +39,7 @@ export class LockTrial {
     this.#onReached = onReached;
   }
 
-  /** The lock as the memory store has it. */
+  /** The memory store's view of the lock. */
   lock(name: string): Lock | undefined {
     return findLock(this.sides.step(), name);
   }
@@ -49,13 +49,13 @@ export class LockTrial {
     return lock ? listQueue(lock) : [];
   }
 
-  /** Returns what was `given` when this move was first played: a repetition has the same arguments. */
+  /** Returns `given` from the move's first run, so duplicates use the same arguments. */
   asFirstSent<T>(move: object, given: T): T {
     if (!this.#arguments.has(move)) this.#arguments.set(move, given);
     return this.#arguments.get(move) as T;
   }
 
-  /** Sends a request, and compares its replies, its notifications and the locks after it. `caller`: the nonce of a waiter. */
+  /** Sends a request to both stores and compares replies, notifications, and locks. `caller` is a waiter's nonce. */
   async send(request: (commands: StoreCommands) => Promise<unknown>, caller?: string): Promise<void> {
     const { sides } = this;
     const queues = NAMES.map((name) => ({ name, waiters: this.queue(name) }));
@@ -81,7 +81,7 @@ export class LockTrial {
     for (const name of NAMES) this.#note(name);
   }
 
-  /** Compares the lists of locks, which change nothing. */
+  /** Compares locks by listing them, which has no side effects. */
   async compareLocks(): Promise<void> {
     for (const name of NAMES) this.#compareKeys(name);
     const summarize = async ({ store }: Side) =>
@@ -111,7 +111,7 @@ export class LockTrial {
     agree("the notifications", compared(memory), compared(server));
   }
 
-  /** Both must have told the first waiter the same time to poll, unless its stream was closed or its poll is due. */
+  /** Both stores must give the first waiter the same poll time, unless its stream was closed or its poll is due. */
   #compareFirstWaiter(name: string): void {
     const [first] = this.queue(name);
     if (!first) return;

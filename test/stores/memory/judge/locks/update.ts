@@ -5,7 +5,7 @@ import { values } from "../../../../../packages/sdk/stores/memory/guard.ts";
 import { agree } from "../judge.ts";
 import { type Attempt, acquire, acquireRequest, type LockMove, request } from "./moves.ts";
 
-/** The key of an update has the name of its lock. */
+/** An update uses its lock name as the key. */
 export function acquireAndRead(attempt: Attempt, mode: AcquireMode, maxWaiters: number): LockMove {
   const { target, claim, terms } = attempt;
   return acquireRequest(`${acquire(attempt, mode, maxWaiters).text}, and reads`, attempt, (trial) =>
@@ -26,7 +26,7 @@ export function acquireAndRead(attempt: Attempt, mode: AcquireMode, maxWaiters: 
 
 export interface DrawnWrite {
   readonly change: { type: "set"; value: string; ttlMs: number | undefined } | { type: "delete" };
-  /** Whether its caller has read something that the key does not hold. */
+  /** Whether the value the caller read differs from the key's current value. */
   readonly isStale: boolean;
 }
 
