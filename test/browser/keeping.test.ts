@@ -22,7 +22,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("a page's leases", {
   }
   const stateOf = (page: Page) => page.evaluate(() => ({ shown: lab.shown(), lost: lab.lost }));
 
-  /** Waits until the leases have been renewed more than one TTL from now. */
+  /** Waits until a full TTL has passed and the server has renewed each lease after that. */
   async function outlastTtl(names: readonly string[]): Promise<void> {
     const expiredAt = Date.now() + TTL_MS;
     for (const name of names)

@@ -43,7 +43,7 @@ export class TypeComparison {
       use,
       before.isUnion() || now.isUnion() ? path : (ownName(before) ?? path),
     );
-    // A cached result for two unnamed types keeps the path where they first appeared.
+    // Only cache object types. A cached result for unnamed types would report the path where they first appeared.
     if (isObject(before)) results[use] = breaks;
     else delete results[use];
     return breaks;

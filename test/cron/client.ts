@@ -37,6 +37,7 @@ export function cronClient(f: Fixture, options: Partial<Omit<CronOptions, "store
   };
 }
 
+/** Matches requests that run `script`. */
 export function running(script: Script): NonNullable<FetchFault["when"]> {
   return (commands) =>
     commands.some(

@@ -7,9 +7,7 @@ import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 // These outages begin with a job's start request and last longer than the job waits to start.
 
 onEveryEngine("a job whose first reply is lost", (f) => {
-  /**
-   * Creates a client whose first request executes, but loses that response and all requests for the next `outageMs`.
-   */
+  /** Creates a client whose first request executes. The response is lost, as are all requests for `outageMs`. */
   async function connect(outageMs: number) {
     const healthy = createCron({ store: restStore({ url: f.gateway.url, token: TOKEN }) });
     // Load the scripts so the first request starts the job.

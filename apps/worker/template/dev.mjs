@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
 import { startGateway } from "holdfast/gateway";
 
+// Git ignores .dev.vars, so a fresh clone doesn't have one.
 if (!existsSync(".dev.vars")) {
   console.error("There is no .dev.vars. Copy .dev.vars.example to it, and fill in HOLDFAST_API_KEY.");
   process.exit(1);

@@ -96,7 +96,7 @@ onEveryEngine("survey", (fixture) => {
       await locks.acquire("mutex", { ttlMs: 1000 }),
       await semaphore.acquire({ weight: 2, ttlMs: 1000 }),
     ];
-    // Read the raw keys, with no waiter polling them.
+    // Read the raw keys. No waiter is polling these locks.
     const records = () =>
       Promise.all(["mutex", "pool"].map((name) => fixture.gateway.command("GET", `${namespace}:{${name}}`)));
     const before = await records();

@@ -30,7 +30,7 @@ onEveryEngine("a job that is slower than its schedule", (f) => {
     },
   };
 
-  /** Delivers four consecutive minutes, and returns each delivery's outcome and the minute it ended. */
+  /** Fires the job for four consecutive minutes. Returns each delivery's outcome and the minute it ended. */
   async function deliverFourMinutes(platform: keyof typeof platforms, options: { waitMs?: number } = {}) {
     const midnight = Math.ceil(Date.now() / DAY_MS) * DAY_MS;
     const deliver = platforms[platform](() => goTo(Date.now() + RUN_MS), options);

@@ -150,6 +150,7 @@ describe("a cron job", { timeout: 60_000 }, () => {
 
   it("of Deno.cron runs once a minute, although two processes trigger it twice", async () => {
     const job = await bundle("deno-deploy/cron.ts");
+    // Deno's schedules fire at most once a minute, so stub `Deno.cron` and call the handler directly.
     const main = await write(
       "fire.mjs",
       `let fire;

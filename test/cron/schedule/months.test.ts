@@ -21,7 +21,7 @@ const firing = fc.record({
 });
 type Firing = typeof firing extends fc.Arbitrary<infer T> ? T : never;
 
-/** Ensures that even a monthly job resumes within the 90 days it's listed as missed. */
+/** Short enough that even a monthly job resumes within the 90 days during which it's listed as missed. */
 const MAX_GAP_MS = 58 * DAY_MS;
 
 onEveryEngine("over months", (f) => {

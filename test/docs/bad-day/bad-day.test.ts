@@ -79,7 +79,7 @@ async function beginDay({ gateway }: Fixture, row: Row, run: Run): Promise<Day> 
   const shutdown = new Shutdown();
   const around = surroundings((registered) => Object.assign(app, { registered }), shutdown);
   if (row.call) {
-    // Advance virtual time in small steps so it doesn't jump to a framework's startup timeout.
+    // Frameworks start up between timers, so advance virtual time in small steps or it would jump to their timeouts.
     const smallSteps = setInterval(() => {}, 100);
     await gateway.command("FLUSHALL");
     Object.assign(app, await run(around));
