@@ -1,11 +1,11 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { inspect } from "node:util";
 
-/** One execution of a test with its hooks. In CI, a test in real time that fails has a second one. */
+/** One attempt at a test, including its hooks. In CI, a failing real-time test is retried once. */
 interface Try {
   readonly test: string;
   state: "running" | "passed" | "failed";
-  /** What nobody handled while it was running. */
+  /** Unhandled rejections and exceptions raised during this attempt. */
   readonly unhandled: unknown[];
   readonly cleanups: (() => void)[];
 }
@@ -14,19 +14,19 @@ interface Try {
 const SHARED = Symbol.for("holdfast.test.tries");
 const shared = globalThis as { [SHARED]?: AsyncLocalStorage<Try> };
 shared[SHARED] ??= watchUnhandledErrors();
-/** The try that started the current code, through any number of promises and timers. */
+/** Tracks which attempt started the current code, across promises and timers. */
 const tries = shared[SHARED];
 
-// Tests may replace the global one.
+// Tests may replace the global `setImmediate`.
 const { setImmediate } = globalThis;
 
 /**
- * Runs one try of a test. An unhandled rejection or exception of something that it started has one of three effects:
+ * Runs one attempt at a test. The effect of an unhandled rejection or exception from code it started depends on timing:
  *
- * - While the try runs, it fails the try, like an assertion.
- * - After the try has passed, it fails the whole run, as Vitest does by default.
- * - After the try has failed, it is only printed. The test stopped before it could await its promises, and that
- *   failure is already reported. Otherwise a second try could never pass the run.
+ * - During the attempt, it fails the attempt, like an assertion.
+ * - After the attempt passes, it fails the whole run, as Vitest does by default.
+ * - After the attempt fails, it's only printed, because the test stopped before awaiting its promises and that failure
+ *   is already reported. Otherwise, the run would fail even if the retry passed.
  */
 export async function runTry(
   test: string,
@@ -35,7 +35,7 @@ export async function runTry(
 ): Promise<void> {
   const current: Try = { test, state: "running", unhandled: [], cleanups: [] };
   await tries.run(current, run);
-  // Node reports rejections after the microtasks of the same turn.
+  // Node reports unhandled rejections after the current tick's microtasks.
   await new Promise((resolve) => setImmediate(resolve));
   current.state = hasFailed() || current.unhandled.length > 0 ? "failed" : "passed";
   const cleanups = current.cleanups.splice(0);
@@ -43,7 +43,10 @@ export async function runTry(
   if (current.unhandled.length > 0) throw new AggregateError(current.unhandled);
 }
 
-/** Ends what would disturb the next try, if this one fails. Does nothing outside a test, as in `beforeAll`. */
+/**
+ * Registers a cleanup that runs if this attempt fails, so the retry isn't affected. Does nothing outside a test, such
+ * as in `beforeAll`.
+ */
 export function ifTryFails(cleanup: () => void): void {
   const current = tries.getStore();
   if (current?.state === "running") current.cleanups.push(cleanup);
@@ -61,7 +64,7 @@ function watchUnhandledErrors(): AsyncLocalStorage<Try> {
       } else if (owner?.state === "failed") {
         process.stderr.write(`Left behind by a failed try of "${owner.test}": ${describe(error)}\n`);
       } else {
-        // Vitest reports it only if it has the only listener.
+        // Vitest only reports the error if there are no other listeners.
         events.off(event, listener);
         events.emit(event, error, origin);
         events.on(event, listener);

@@ -13,7 +13,7 @@ const mistake = (text: RegExp) => ({
   message: expect.stringMatching(text),
 });
 
-/** The call must return a promise that rejects with a usage error, whose message matches. */
+/** Asserts that the call returns a promise that rejects with a usage error matching `text`. */
 export async function expectMistake(call: () => Promise<unknown>, text: RegExp, what = ""): Promise<void> {
   let promise: Promise<unknown> | undefined;
   const make = () => {
@@ -23,13 +23,13 @@ export async function expectMistake(call: () => Promise<unknown>, text: RegExp, 
   await expect.soft(promise, what).rejects.toMatchObject(mistake(text));
 }
 
-/** The call must throw synchronously with a usage error, whose message matches. */
+/** Asserts that the call synchronously throws a usage error matching `text`. */
 export function expectThrownMistake(call: () => unknown, text: RegExp): void {
   expect.soft(call).toThrow(expect.objectContaining(mistake(text)));
 }
 
 /**
- * A clock that skips the timers of 1.2 to 2 seconds, with which a waiter polls a latch that has 100 left. So only a
+ * A clock that postpones timers of 1.2 to 2 seconds, the polling interval for a latch with a count of 100, so only a
  * notification can end the wait.
  */
 export function withoutPolls(): Clock {

@@ -10,12 +10,12 @@ import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { webKitDriverPath, xvfbPath } from "../../scripts/system-packages.ts";
 import type { AnyBrowser, AnyTab } from "./every-browser.ts";
 
-// WebKitGTK over classic WebDriver, which neither Puppeteer nor Playwright speaks. Its MiniBrowser has no updates and no
-// telemetry, so it sends only what its pages send.
+// Drives WebKitGTK over classic WebDriver, which neither Puppeteer nor Playwright supports. Its MiniBrowser has no
+// updater or telemetry, so all traffic comes from its pages.
 
 type Command = <T>(method: "GET" | "POST" | "DELETE", path: string, body?: object) => Promise<T>;
 
-/** Starts the installed WebKitGTK on a display of its own. */
+/** Starts the installed WebKitGTK on a dedicated display. */
 export async function startWebKit(): Promise<AnyBrowser> {
   const [driver, xvfb] = [webKitDriverPath(), xvfbPath()];
   if (driver === null || xvfb === null) throw new Error("WebKitWebDriver or Xvfb is not installed");
@@ -23,7 +23,7 @@ export async function startWebKit(): Promise<AnyBrowser> {
   const home = await mkdtemp(join(tmpdir(), "holdfast-webkit-"));
   stack.defer(() => rm(home, { recursive: true, force: true, maxRetries: 5 }));
 
-  // Xvfb finds a free display, and writes its number once it is ready.
+  // Xvfb picks a free display and writes its number when ready.
   const screen = spawn(xvfb, ["-displayfd", "3", "-nolisten", "tcp", "-noreset"], {
     detached: true,
     stdio: ["ignore", "ignore", "ignore", "pipe"],
@@ -37,7 +37,7 @@ export async function startWebKit(): Promise<AnyBrowser> {
     PATH: process.env.PATH,
     HOME: home,
     DISPLAY: `:${display}`,
-    // Without a graphics card or a desktop, looking for them only takes time.
+    // There's no GPU or desktop, so don't waste time probing for them.
     WEBKIT_DISABLE_COMPOSITING_MODE: "1",
     NO_AT_BRIDGE: "1",
     DBUS_SESSION_BUS_ADDRESS: "disabled:",
@@ -48,7 +48,7 @@ export async function startWebKit(): Promise<AnyBrowser> {
   const capabilities = { alwaysMatch: { timeouts: { script: 60_000 } } };
   const { sessionId } = await commandsAt(url)<{ sessionId: string }>("POST", "/session", { capabilities });
   const command = commandsAt(`${url}/session/${sessionId}`);
-  // The first window stays open, since the session ends with its last one.
+  // Keep the first window open, because closing the last window ends the session.
   const first = await command<string>("GET", "/window");
 
   const started = stack.move();
@@ -64,7 +64,7 @@ export async function startWebKit(): Promise<AnyBrowser> {
   };
 }
 
-/** A session has one current tab, so a test must await each call before it makes the next. */
+/** A session has one active tab, so tests must await each call before making the next. */
 function tabOf(command: Command, handle: string): AnyTab {
   const inTab: Command = async (method, path, body) => {
     await command("POST", "/window", { handle });
@@ -88,7 +88,7 @@ function commandsAt(url: string): Command {
   };
 }
 
-/** Ends a detached process with all that it has started. */
+/** Terminates a detached process and its descendants. */
 async function stopGroup(child: ChildProcess): Promise<void> {
   if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
   const exited = once(child, "exit");

@@ -5,15 +5,15 @@ interface Timer {
   readonly run: () => void;
 }
 
-/** The time of a deployed Cloudflare Worker. Local workerd does not behave like this. */
+/** Simulates time in a deployed Cloudflare Worker. Local workerd behaves differently. */
 export interface WorkerTime {
-  /** Stands still while code computes, and moves with I/O. In a timer it shows the time for which that was set. */
+  /** Frozen during computation and advanced by I/O. Inside a timer, it shows the timer's scheduled time. */
   readonly clock: Clock;
-  /** The platform's `fetch`. The end of a request, whether answered or aborted, brings the clock up to date. */
+  /** The platform's `fetch`. The clock catches up when a request completes or is aborted. */
   readonly fetch: typeof fetch;
-  /** Computes for `ms` at once: the time passes for this Worker only, and its clock does not move. */
+  /** Instantly simulates `ms` of computation. Time passes only for this Worker, and its clock doesn't move. */
   compute(ms: number): void;
-  /** Computes for `ms` that also pass for the server and other clients. This Worker's timers wait meanwhile. */
+  /** Simulates `ms` of computation that also elapses for the server and other clients. This Worker's timers wait. */
   block(ms: number): Promise<void>;
 }
 
@@ -39,7 +39,7 @@ export function workerTime(send: typeof fetch = fetch, roundTripMs = 20): Worker
     firing = timers.shift();
     lastIoAt = Math.max(trueTime(), firing?.dueAt ?? 0);
     firing?.run();
-    // Promises that the callback settles continue at the timer's time, too.
+    // Continuations of promises that the callback settles also see the timer's scheduled time.
     await pause(0);
     firing = undefined;
     schedule();
@@ -66,7 +66,7 @@ export function workerTime(send: typeof fetch = fetch, roundTripMs = 20): Worker
         await pause(roundTripMs);
         return await send(input, init);
       } finally {
-        // An event of its own, never a part of a timer's.
+        // Complete as a separate event, never during a timer callback.
         do await pause(1);
         while (firing || isBusy);
         lastIoAt = trueTime();

@@ -13,8 +13,8 @@ interface DevOptions {
 }
 
 /**
- * Runs `npm run dev` in a Worker's project, and calls `use` once the service is healthy. Then it presses Ctrl-C, and
- * expects the Worker and its database to end.
+ * Runs `npm run dev` in a Worker project and calls `use` once the service is healthy. Then simulates Ctrl-C and expects
+ * the Worker and its database to exit.
  */
 export async function withWorkerDev(
   folder: string,
@@ -23,7 +23,7 @@ export async function withWorkerDev(
 ): Promise<void> {
   const dev = spawn(program, [...args, "--port", `${port}`, "--inspector-port", `${await freePort()}`], {
     cwd: folder,
-    // With the Node of this workspace, since wrangler needs 22 or newer.
+    // Use this workspace's Node, because wrangler requires version 22 or later.
     env: {
       ...userEnvironment(),
       CLOUDFLARE_CF_FETCH_ENABLED: "false",

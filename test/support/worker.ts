@@ -7,10 +7,10 @@ export type { RunningWorker } from "./workerd.ts";
 const ROOT = new URL("../../", import.meta.url);
 
 /**
- * Starts a built Worker in workerd, like `wrangler deploy` would upload it.
+ * Starts a built Worker in workerd, as `wrangler deploy` would upload it.
  *
- * @param env - The Worker's variables.
- * @param folder - Its folder in this repository, with its wrangler.jsonc and its build.
+ * @param env - The Worker's environment variables.
+ * @param folder - The repository folder containing its wrangler.jsonc and build output.
  */
 export async function startWorker(
   env: Record<string, string>,
@@ -26,7 +26,7 @@ export async function startWorker(
     name: "holdfast",
     modules: new Map([["index.js", bundle]]),
     compatibility: await deployedCompatibility(home),
-    // A log line per request would hide the test's output.
+    // Request logs would drown out the test output.
     env: { HOLDFAST_LOGS: "off", ...env },
     ...(assets && {
       assets: {

@@ -13,21 +13,20 @@ export interface WorkerdOptions {
   /** ES modules by path. The first is the main module. */
   readonly modules: ReadonlyMap<string, string>;
   readonly compatibility: Compatibility;
-  /** The Worker's variables. */
   readonly env?: Readonly<Record<string, string>>;
-  /** The inspector's port; 0 for any free one. Default: no inspector. */
+  /** The inspector port, or 0 for any free port. Default: no inspector. */
   readonly inspectorPort?: number;
   /** Whether `/cdn-cgi/local/scheduled?cron=…&time=…` triggers the Worker's schedule. Default false. */
   readonly schedulable?: boolean;
-  /** The binding of a queue that it also consumes. */
+  /** The binding name of a queue that the Worker also consumes. */
   readonly queue?: string;
-  /** A Workflow that it exports. */
+  /** A Workflow that the Worker exports. */
   readonly workflow?: { readonly binding: string; readonly exportName: string };
-  /** A class of Durable Objects with SQLite storage that it exports. */
+  /** A SQLite-backed Durable Object class that the Worker exports. */
   readonly durableObject?: { readonly binding: string; readonly exportName: string };
-  /** Other Workers, by the name of the service binding that leads to each. */
+  /** Other Workers, keyed by service binding name. */
   readonly services?: Readonly<Record<string, WorkerdOptions>>;
-  /** Its static files, available through its binding. */
+  /** Static files, served through the binding. */
   readonly assets?: {
     readonly binding: string;
     readonly files: {
@@ -124,7 +123,6 @@ function describeWorker(options: WorkerdOptions) {
   };
 }
 
-/** The version of workerd in use. */
 export function workerdVersion(): string {
   const miniflare = createRequire(import.meta.url).resolve("miniflare");
   return createRequire(miniflare)("workerd/package.json").version;

@@ -7,10 +7,10 @@ import { RELEASES } from "../support/released.ts";
 import { KNOWN_FAILURES, type KnownFailure } from "./known-failures.ts";
 import { checkOutTests } from "./release-tests.ts";
 
-// `npm test -- versions last-release [COMMIT [PATH…]]`: the last release's own tests of public behaviour, against today's
-// code. A change that also rewrites what a test expects passes all other groups, but not this check.
+// `npm test -- versions last-release [COMMIT [PATH…]]` runs the last release's tests of public behavior against the
+// current code. This catches changes that pass every other group because they also rewrote a test's expectations.
 
-/** Far fewer than any release has. With fewer, the tests were not found or were skipped. */
+/** Well below any release's test count. A lower count means tests were skipped or not found. */
 const MIN_PASSED = 1000;
 
 const [commit = RELEASES.at(-1), ...paths] = process.argv.slice(2);
@@ -18,7 +18,7 @@ if (commit === undefined)
   throw new Error("the last release is not in this clone. Run `git fetch --unshallow`.");
 const isWholeCheck = commit === RELEASES.at(-1) && paths.length === 0;
 
-// Not below `node_modules`, where Node runs no TypeScript.
+// Node won't run TypeScript inside `node_modules`, so use a temporary directory.
 const folder = realpathSync(mkdtempSync(join(tmpdir(), "holdfast-release-")));
 process.on("exit", () => rmSync(folder, { recursive: true, force: true }));
 const whyLeftOut = await checkOutTests(commit, folder);
@@ -32,7 +32,7 @@ const vitest = await createVitest("test", {
 });
 await vitest.standalone();
 const found = await vitest.globTestSpecifications(paths);
-// The tests beside the sources are about inner code.
+// Skip colocated tests, which cover internals.
 const candidates = found.filter(({ moduleId }) => relative(folder, moduleId).startsWith("test/"));
 const files = candidates.filter(({ moduleId }) => whyLeftOut(moduleId) === undefined);
 const { testModules, unhandledErrors } = await vitest.runTestSpecifications(files);
@@ -63,7 +63,7 @@ interface Failure {
   readonly error: string;
 }
 
-/** Each error of a file, of its suites and of its tests. A test that was skipped has proved nothing, so it counts too. */
+/** Collects errors from a file, its suites, and its tests. Skipped tests prove nothing, so they count as failures. */
 function failuresOf(module: TestModule): Failure[] {
   const file = relative(folder, module.moduleId);
   const describe = (test: string, errors: readonly Thrown[] = []) =>
@@ -82,7 +82,7 @@ function failuresOf(module: TestModule): Failure[] {
 
 type Thrown = { readonly message: string; readonly cause?: unknown };
 
-/** A property test has the assertion that failed in its cause. */
+/** Includes the cause, which is where property tests put the failed assertion. */
 function textOf({ message, cause }: Thrown): string {
   return cause ? `${message}\nCaused by: ${textOf(cause as Thrown)}` : message;
 }

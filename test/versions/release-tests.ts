@@ -7,7 +7,7 @@ import { entriesOf, RELEASED_LIBRARIES, releaseSources } from "../support/releas
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 
-/** Folders and files of tests, by the names that they have had in any release, and why they are left out. */
+/** Excluded test folders and files, grouped by reason. Includes the names they had in every release. */
 const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
   "they need a build, a browser or other runtimes, or take minutes": [
     "test/browser/",
@@ -32,15 +32,15 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** What a relative import names, and its path. Imports of types are left out, since nothing is compiled. */
+/** Captures a relative import's names and path. Type imports are ignored because nothing is compiled. */
 const IMPORT = /^import \{([^}]*)\} from "(\.[^"]*)";/gm;
 const IMPORTED_VALUE = /(?:^|,)\s*(?!type )(\w+)/g;
 
 type WhyLeftOut = (test: string) => string | undefined;
 
 /**
- * Copies a release into a folder, where each module below `packages` only passes on the exports of today's. The tests,
- * their helpers and their configuration stay as they were. Returns a function that says why a file of tests is left out, or
+ * Copies a release into a folder and makes each module under `packages` re-export its current version. The tests,
+ * helpers, and configuration are unchanged. Returns a function that gives the reason a test file is excluded, or
  * `undefined` if it can run.
  */
 export async function checkOutTests(commit: string, folder: string): Promise<WhyLeftOut> {
@@ -49,12 +49,12 @@ export async function checkOutTests(commit: string, folder: string): Promise<Why
   const moves = new Map([...findRenames(commit), ...entries]);
   for (const file of globSync("packages/**/*.ts", { cwd: folder })) {
     const today = join(ROOT, moves.get(file) ?? file);
-    // An inner module that is gone may still serve a helper of the tests.
+    // Keep internal modules that have since been removed, because test helpers may need them.
     if (existsSync(today)) passOn(join(folder, file), today);
   }
-  // It would link the Lua and build the package of the release.
+  // The original would link the release's Lua and build its package.
   writeFileSync(join(folder, "test/support/prepare-group.ts"), "export default () => {};\n");
-  // It would install the libraries of the release over today's.
+  // The original would install the release's dependencies over the current ones.
   writeFileSync(join(folder, "scripts/setup.mjs"), "");
   rmSync(join(folder, "node_modules"));
   symlinkSync(RELEASED_LIBRARIES, join(folder, "packages/node_modules"));
@@ -63,7 +63,7 @@ export async function checkOutTests(commit: string, folder: string): Promise<Why
     symlinkSync(join(ROOT, libraries), join(folder, libraries));
   }
 
-  /** Users cannot import inner code, so its names may change. A name that an import path has lost must fail its test. */
+  /** Internal names may change because users can't import them. A missing public export must still fail its test. */
   function isGone(file: string, name: string): boolean {
     if (!file.startsWith("packages/") || entries.has(file)) return false;
     const today = join(ROOT, moves.get(file) ?? file);
@@ -80,7 +80,7 @@ export async function checkOutTests(commit: string, folder: string): Promise<Why
   };
 }
 
-/** The source of each import path of the package, then and now. */
+/** Maps each entry point's source file in the release to its current source file. */
 async function findEntries(commit: string): Promise<Map<string, string>> {
   const entries = Object.entries(await entriesOf(commit)).map(([path, source]) => {
     const today = ENTRIES[path.replace("holdfast", ".")];

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 
-// `npm test -- versions` runs both parts of the group, and `npm test -- versions PART [ARGUMENT…]` one of them.
+// `npm test -- versions` runs both parts of the group. `npm test -- versions PART [ARGUMENT…]` runs one.
 
 const PARTS = ["last-release", "servers"];
 
@@ -16,5 +16,5 @@ const statuses = (named === undefined ? PARTS : [named]).map((part) => {
   const script = fileURLToPath(new URL(`${part}.ts`, import.meta.url));
   return spawnSync(process.execPath, [script, ...args], { stdio: "inherit" }).status ?? 1;
 });
-// Only `servers` can be skipped, so a failure comes first.
+// Only `servers` can be skipped, and it runs last, so a skip never hides a failure.
 process.exitCode = statuses.find((status) => status !== 0) ?? 0;

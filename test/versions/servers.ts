@@ -5,13 +5,13 @@ import { fileURLToPath } from "node:url";
 import { findCondaInstaller, installFromConda } from "../../scripts/programs/conda.ts";
 import { serversHome } from "../../scripts/programs/redis-server.ts";
 
-// `npm test -- versions servers`: the tests of the scripts on other servers than the installed one, from the oldest to
-// the newest that is supported. They are installed from conda-forge into node_modules/.servers.
+// `npm test -- versions servers` runs the Lua script tests on other server versions, from the oldest supported to the
+// newest. The servers are installed from conda-forge into node_modules/.servers.
 
 const SERVERS = {
   "Redis 6.2": "redis-server=6.2.6",
   "Redis 8.8": "redis-server=8.8.0",
-  // It has a link called redis-server as well.
+  // Valkey also installs a link named redis-server.
   "Valkey 9.1": "valkey-server=9.1.0",
 };
 /** Every script runs in at least one of these. */
@@ -28,7 +28,7 @@ const TESTS = [
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 
-/** The usual exit code of a test that cannot run here. `.ci/run` counts it as skipped, and says so at its end. */
+/** The conventional exit code for a test that can't run. `.ci/run` reports it as skipped in its summary. */
 const SKIPPED = 77;
 
 // Only conda-forge has these versions, and neither npm nor Debian 12 has an installer for it.
@@ -42,13 +42,13 @@ const installed = Object.entries(SERVERS).map(([name, server]) => ({
   name,
   folder: installFromConda(server, serversHome()),
 }));
-// The tests spend most of their time waiting for leases and timeouts, so the servers are tested side by side.
+// The tests mostly wait for leases and timeouts, so test the servers concurrently.
 const results = await Promise.all(installed.map(({ name, folder }) => passes(name, folder)));
 const failed = results.filter((passed) => !passed).length;
 console.log(`\n${results.length - failed} servers passed, ${failed} failed`);
 process.exitCode = failed === 0 ? 0 : 1;
 
-/** Runs the tests on the server in this folder, and prints their output in one piece. */
+/** Runs the tests against the server in `folder` and prints the buffered output. */
 async function passes(name: string, folder: string): Promise<boolean> {
   // Tests look for `redis-server` on the PATH.
   const PATH = `${folder}${delimiter}${process.env.PATH}`;

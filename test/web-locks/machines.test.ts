@@ -10,15 +10,14 @@ import { PATIENCE } from "../core/waiting/queue.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { ask, hold, isFree, look } from "./requests.ts";
 
-// Cases that a single browser does not have: holders on other machines that crash, are stolen from, or lose their
-// connection.
+// Cases that can't occur in a single browser: holders on other machines that crash, disconnect, or have their lock
+// stolen.
 
-/** After this time, a lease of 30 s is due for renewal, but it is not so close to its end that the request would be given up. */
+/** Long enough for a 30 s lease to need renewal, but not so close to expiring that the renewal would be abandoned. */
 const TURN_MS = 10_000;
 
 onEveryEngine("lock managers on several machines", (f) => {
   let namespace = "";
-  /** A machine with its own client and manager. */
   function machine(options?: LockManagerOptions, clock = systemClock) {
     const client = f.client({ namespace, clock });
     return { ...client, manager: createLockManager(client.locks, options) };
@@ -179,7 +178,7 @@ onEveryEngine("lock managers on several machines", (f) => {
       (await granted).release();
       await done;
     }
-    // Each has joined the queue before. It confirms, and releases.
+    // Both waiters were already queued, so each only confirms and releases.
     expect(network.requests).toHaveLength(2 * 2);
   });
 });

@@ -7,8 +7,8 @@ import { PATIENCE } from "../core/waiting/queue.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { look } from "./requests.ts";
 
-// Random sequences of calls, over a network that delays, repeats and loses messages. The manager must do the same as
-// the specification's algorithms, call for call.
+// Runs random call sequences over a network that delays, duplicates, and drops messages. The manager must match the
+// specification's algorithms on every call.
 
 type Call =
   | {
@@ -31,9 +31,9 @@ const request = fc.record({
 });
 const end = fc.record({ type: fc.constantFrom("release" as const, "abort" as const), which: fc.nat(20) });
 const call: fc.Arbitrary<Call> = fc.oneof({ weight: 3, arbitrary: request }, { weight: 4, arbitrary: end });
-/** Groups of calls that are made at once. */
+/** Groups of concurrent calls. */
 const bursts = fc.array(fc.array(call, { minLength: 1, maxLength: 4 }), { minLength: 3, maxLength: 8 });
-/** The faults for every second request, in turn. Retries therefore succeed. */
+/** Faults are applied in order to every other request, so retries succeed. */
 const faults = fc.array(fc.constantFrom("none", "delay-request", "delay-reply", "drop-reply", "duplicate"), {
   minLength: 1,
   maxLength: 12,
@@ -80,8 +80,8 @@ class Asked {
 }
 
 /**
- * The specification's algorithms (4.1 to 4.6) for one origin. Each step runs as soon as it is enqueued. A lock that is
- * granted after its signal has aborted is released at once.
+ * The specification's algorithms (4.1 to 4.6) for one origin. Each step runs as soon as it's enqueued. A lock granted
+ * after its signal aborts is released immediately.
  */
 class Model {
   readonly entries: Entry[] = [];
@@ -127,7 +127,7 @@ class Model {
     entry.fate = fate;
   }
 
-  /** Grants the lock to the first requests in the queue, as far as their modes allow it. */
+  /** Grants the lock to requests at the front of the queue while their modes are compatible. */
   #process(name: string): void {
     for (const entry of this.#queue.filter((one) => one.name === name)) {
       const others = [...this.#held].filter((lock) => lock.name === name);
@@ -165,7 +165,7 @@ onEveryEngine("a lock manager compared with the specification's algorithms", (f)
           } as Parameters<typeof network.fail>[0]);
 
         for (const burst of drawn) {
-          // Determine before the calls which locks can be released and which requests aborted.
+          // Before making the calls, determine which locks can be released and which requests can be aborted.
           const among = {
             release: model.entries.filter(({ fate }) => fate === "held"),
             abort: model.entries.filter(({ fate, abortable }) => fate === "waiting" && abortable),

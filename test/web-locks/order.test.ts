@@ -7,8 +7,8 @@ import { type Fixture, onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { type Gate, gate } from "../support/order.ts";
 import { ask, hold, isFree, look } from "./requests.ts";
 
-// A manager's calls take effect in order, although concurrent requests can overtake each other. Here the network delays
-// one request for long enough that the next one would arrive first.
+// A manager's calls must take effect in order, even though concurrent requests can be reordered. These tests delay one
+// request long enough for the next to overtake it.
 
 const LATE_MS = 150;
 
@@ -106,7 +106,7 @@ onEveryEngine("the lock task queue", (f) => {
 });
 
 /**
- * Creates a manager whose client has loaded the scripts and opened its stream, so that each further call sends one
+ * Creates a manager whose client has loaded the scripts and opened its stream, so each subsequent call sends one
  * request.
  */
 async function warm(
@@ -128,7 +128,7 @@ async function warm(
   return { manager, network };
 }
 
-/** A stream that can be paused and continued. */
+/** A stream that can be paused and resumed. */
 function heldStream(): { fetch: typeof fetch; keepBack(): Gate } {
   let back: Gate | undefined;
   return {

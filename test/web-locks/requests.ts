@@ -1,9 +1,9 @@
-/** Requests a lock that is held until it is released. Resolves when it is held. */
+/** Resolves once the lock is acquired, and holds it until `release` is called. */
 export function hold(manager: LockManager, name: string, options?: LockOptions) {
   return ask(manager, name, options).granted;
 }
 
-/** Requests a lock without waiting for it. `done` is the promise of the request, `until` that of its callback. */
+/** Requests a lock without waiting. `done` is the request's promise, and `until` is the callback's. */
 export function ask(manager: LockManager, name: string, options: LockOptions = {}) {
   const until = Promise.withResolvers<unknown>();
   const given = Promise.withResolvers<Lock>();
@@ -37,7 +37,7 @@ export async function look(
   return { held: modes(held), pending: modes(pending) };
 }
 
-/** Whether the lock can be acquired at once. Releases it. */
+/** Checks whether the lock can be acquired immediately, then releases it. */
 export function isFree(manager: LockManager, name: string, mode: LockMode = "exclusive"): Promise<boolean> {
   return manager.request(name, { mode, ifAvailable: true }, (lock) => lock !== null);
 }

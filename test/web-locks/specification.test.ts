@@ -3,7 +3,7 @@ import { createLockManager } from "../../packages/sdk/web-locks/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { ask, hold, isFree } from "./requests.ts";
 
-// The specification (w3c.github.io/web-locks). model.test.ts tests its algorithms.
+// Tests conformance to w3c.github.io/web-locks. model.test.ts covers the algorithms.
 
 const never = () => expect.unreachable("the callback was called");
 const aborted = AbortSignal.abort(new Error("aborted before"));
@@ -15,7 +15,7 @@ onEveryEngine("the Web Locks specification", (f) => {
     const request = (...args: unknown[]) =>
       (newManager() as unknown as { request(...args: unknown[]): Promise<unknown> }).request(...args);
 
-    // The name is not supported either, but types are checked first.
+    // The name is also invalid, but types are checked first.
     it.each<[string, unknown[], (value: unknown) => unknown[]]>([
       ["callback", [undefined, null, {}, "callback", 1], (callback) => ["-name", callback]],
       ["callback after options", [undefined, null, {}, "callback", 1], (last) => ["-name", never, last]],

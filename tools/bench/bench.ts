@@ -5,29 +5,29 @@ import type { Peer, PeerClient } from "./peers/peer.ts";
 export interface Bench {
   readonly network: Network;
   readonly measurements: Measurements;
-  /** How often each library runs each scenario. */
+  /** How many times each library runs each scenario. */
   readonly runs: number;
   progress(text: string): void;
 }
 
 let names = 0;
 
-/** An unused name. All have the same length. */
+/** Returns an unused, fixed-length lock name. */
 export function newName(): string {
   return `bench:${String(++names).padStart(6, "0")}`;
 }
 
-/** Identifies the requests of one acquire. It is random, like the id of an attempt. */
+/** Returns a random marker, like an attempt ID, that identifies one acquisition's requests. */
 export function newMark(): string {
   return `waiter-${randomBytes(16).toString("hex")}`;
 }
 
 export const MARKS = "waiter-[0-9a-f]{32}";
 
-/** Adds a value of one run. See {@link Measurements.add}. */
+/** Records a value from one run. See {@link Measurements.add}. */
 export type Add = (metric: string, unit: string, value: number) => void;
 
-/** Announces a measurement. @returns a function that adds its values. */
+/** Logs the start of a measurement. @returns a function that records its values. */
 export function begin(
   { measurements, progress }: Pick<Bench, "measurements" | "progress">,
   scenario: string,
@@ -43,7 +43,7 @@ function reachable({ network }: Bench, peers: readonly Peer[]): Peer[] {
   return peers.filter((peer) => !peer.tcp || network.tcpPort !== undefined);
 }
 
-/** The libraries take turns, so that a temporary slowdown of the machine affects all of them. */
+/** Interleaves the libraries' runs so that a temporary slowdown affects them all. */
 export async function inTurns<P>(
   runs: number,
   peers: readonly P[],
@@ -52,7 +52,7 @@ export async function inTurns<P>(
   for (let run = 0; run < runs; run++) for (const peer of peers) await once(peer);
 }
 
-/** Measures the libraries in turns, each run with new clients. */
+/** Measures the libraries in interleaved runs, each with new clients. */
 export async function compare(
   bench: Bench,
   scenario: string,
@@ -73,7 +73,7 @@ export async function compare(
   });
 }
 
-/** One row of `bench/results.json`: a metric over all runs of a scenario. `null` stands for "never". */
+/** One row of `bench/results.json`: a metric across all runs of a scenario. `null` means "never". */
 export interface Row {
   readonly scenario: string;
   readonly rttMs: number;
@@ -86,7 +86,6 @@ export interface Row {
   readonly runs: number;
 }
 
-/** What identifies a row, apart from its metric. */
 type Subject = Pick<Row, "scenario" | "rttMs" | "peer">;
 
 export type Measurements = ReturnType<typeof createMeasurements>;
@@ -96,7 +95,7 @@ export function createMeasurements() {
   type Measured = Omit<Row, "median" | "min" | "max" | "runs">;
   const collected = new Map<string, { row: Measured; values: number[] }>();
   return {
-    /** `Infinity`: it never happened. `NaN`, for a run without a sample, is ignored. */
+    /** `Infinity` means the event never happened. `NaN` means the run had no sample, and is ignored. */
     add({ scenario, rttMs, peer }: Subject, metric: string, unit: string, value: number): void {
       if (Number.isNaN(value)) return;
       const key = JSON.stringify([scenario, rttMs, peer, metric]);
@@ -115,7 +114,7 @@ export function createMeasurements() {
   };
 }
 
-/** The quantile `p`; `NaN` if there are no values. The median of an even number of values is the lower one. */
+/** Returns quantile `p`, or `NaN` if there are no values. For an even count, the median is the lower middle value. */
 export function quantile(values: readonly number[], p: number): number {
   const sorted = [...values].sort((a, b) => a - b);
   return sorted[Math.max(0, Math.ceil(sorted.length * p) - 1)] ?? Number.NaN;

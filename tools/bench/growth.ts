@@ -7,9 +7,9 @@ import { type Bench, begin, newName, timed } from "./bench.ts";
 import type { Network } from "./network.ts";
 
 /**
- * Measures what each item costs, with few items and with many. It should stay the same.
+ * Measures the per-item cost at small and large item counts. It should stay constant.
  *
- * @param detail - `bill`: requests and commands only. Time and memory mean little for few items.
+ * @param detail - `bill` reports only requests and commands, because time and memory mean little at small counts.
  */
 export async function costPerItem(
   bench: Bench,
@@ -52,7 +52,6 @@ async function memory({ call }: Network): Promise<{ client: number; server: numb
 
 let collect: (() => void) | undefined;
 
-/** Memory in use after a garbage collection. */
 function collectGarbage(): void {
   if (!collect) {
     setFlagsFromString("--expose-gc");
@@ -77,9 +76,9 @@ function connect({ url, token }: Network) {
   return {
     locks: createLocks({ store }),
     store,
-    /** Waits until all of its requests were answered, apart from the event stream. */
+    /** Waits until all of the client's requests complete, except the event stream. */
     async quiet() {
-      // An answer may lead to another request, such as joining the queue after a first attempt.
+      // A response may trigger another request, such as joining the queue after the first attempt.
       for (let still = 0; still < 3; still = open === 0 ? still + 1 : 0) await sleep(1);
     },
   };
@@ -87,14 +86,14 @@ function connect({ url, token }: Network) {
 
 /** A task with a variable number of items. */
 export interface Work {
-  /** Its name in the table. */
+  /** The label in the table. */
   readonly what: string;
-  /** Sets up what is not measured. `watchedMs`: how long idle items are observed. Default 10 s. */
+  /** Unmeasured setup. `watchedMs` is how long idle items are observed. Default: 10 s. */
   prepare(client: Client, count: number, watchedMs?: number): Promise<Prepared>;
 }
 
 export interface Prepared {
-  /** The measured part. Memory is read after it. */
+  /** The measured part. Memory is read afterward. */
   run(): Promise<unknown>;
   /** Cleans up for the next task. */
   end?(): Promise<unknown>;
@@ -103,10 +102,10 @@ export interface Prepared {
 const HOUR_MS = 3_600_000;
 const LONG = { ttlMs: HOUR_MS, waitMs: HOUR_MS } as const;
 const WATCHED_MS = 10_000;
-/** Concurrent requests. Operating systems do not allow a connection for each of 10,000 waiters. */
+/** Limits concurrent requests, because operating systems don't allow a connection for each of 10,000 waiters. */
 const AT_ONCE = 50;
 
-/** Starts this many waits, and resolves when all are in the queue. `wait` gets a number below 50. */
+/** Starts `count` waiters and resolves once all are queued. `wait` receives an index below 50. */
 export async function queueUp<T>(
   { quiet }: Client,
   count: number,
@@ -181,7 +180,7 @@ export const WORKS: readonly Work[] = [
   },
 ];
 
-/** Waiters for one name, in one client. */
+/** Waiters for one lock, sharing one client. */
 function waiters(
   what: string,
   run: (giveUp: () => Promise<unknown>, watchedMs: number) => Promise<unknown>,

@@ -2,8 +2,8 @@ import { startGateway } from "../../packages/dev/gateway/index.ts";
 import { serve } from "../../test/support/remote.ts";
 import { startTcpProxy } from "../../test/support/tcp-proxy.ts";
 
-// The network between the clients and the engine. It has its own process, since on the clients' event loop it would
-// slow them down.
+// Simulates the network between the clients and the engine. It runs in a separate process to avoid slowing the clients'
+// event loop.
 
 const [redisUrl] = process.argv.slice(2);
 const gateway = await startGateway({
@@ -28,7 +28,7 @@ const calls = {
     oneWayMs = rttMs / 2;
     await calls.heal();
   },
-  /** Ends `silence` and `watchArrivals`. */
+  /** Undoes `silence` and `watchArrivals`. */
   async heal() {
     gateway.faults.clear();
     gateway.faults.latency({ requestMs: oneWayMs, replyMs: oneWayMs });
@@ -36,12 +36,12 @@ const calls = {
     proxy.resume();
     proxy.delayMs = oneWayMs;
   },
-  /** Stops executing and answering requests. */
+  /** Stops executing requests and sending responses. */
   async silence() {
     gateway.faults.inject({ action: "hang", times: Number.POSITIVE_INFINITY });
     proxy?.stall("both");
   },
-  /** Loses the reply to the next request that contains this mark. */
+  /** Drops the response to the next request containing `mark`. */
   async loseReplyTo(mark: string) {
     gateway.faults.inject({
       action: "drop-reply",
@@ -73,7 +73,7 @@ const calls = {
   arrivals: async () => arrivals,
   meter: () => gateway.meter.read(),
   resetMeter: () => gateway.meter.reset(),
-  /** Runs a command on the engine, without the network. */
+  /** Runs a command directly on the engine, bypassing the network. */
   command: (...args: (string | number)[]) => gateway.command(...args),
 };
 

@@ -10,9 +10,9 @@ export interface Network extends Pick<Remote<NetworkCalls>, "call">, AsyncDispos
   readonly database: string;
   readonly url: string;
   readonly token: string;
-  /** The engine's address; undefined for the embedded engine, which cannot be reached over TCP. */
+  /** The engine's TCP port. Undefined for the embedded engine, which doesn't support TCP. */
   readonly tcpPort: number | undefined;
-  /** The engine itself, without delay. */
+  /** Direct access to the engine, with no delay. */
   readonly redis: RedisServer | undefined;
 }
 

@@ -20,7 +20,7 @@ const mutexes: readonly Peer[] = [holdfast, upstashLock(), ...overTcp];
 const twenty: ContentionScenario = { waiters: 20, holdMs: 20, spacingMs: 0, clients: "each" };
 
 const once = (bench: Bench): Bench => ({ ...bench, runs: 1 });
-/** For times of a few milliseconds or less, which vary by half on a shared machine. */
+/** Extra runs for timings of a few milliseconds or less, which vary by 50% on a shared machine. */
 const often = (bench: Bench): Bench => ({ ...bench, runs: 5 * bench.runs });
 
 type Parts = Readonly<Record<string, (bench: Bench) => Promise<void>>>;
@@ -51,7 +51,7 @@ export const DEFAULT_PARTS: Parts = {
   },
 };
 
-/** All parts, which `--only` selects. `growth` only prints its table. */
+/** Every part that `--only` can select. `growth` only prints its table. */
 export const PARTS: Parts = {
   ...DEFAULT_PARTS,
   growth: (bench) => costPerItem(bench, "for each of them", [10, 1000], WORKS),

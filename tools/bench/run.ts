@@ -12,10 +12,10 @@ import { objectCountTable } from "./object/counts.ts";
 import { DEFAULT_PARTS, PARTS } from "./plan.ts";
 import { tables, tablesWithSpread } from "./table.ts";
 
-// `npm run bench`: compares locks. Writes bench/results.json.
+// `npm run bench` compares lock libraries and writes bench/results.json.
 
 const RUNS = 3;
-/** The parts whose tables have a layout of their own. */
+/** Parts with a custom table layout. */
 const LAYOUTS: Readonly<Record<string, (rows: readonly Row[]) => string>> = {
   "round-trips": roundTripTables,
   server: tablesWithSpread,
@@ -47,7 +47,7 @@ const { values } = parseArgs({
     engine: { type: "string", default: "redis-server" },
     only: { type: "string", default: BY_DEFAULT.join() },
     docs: { type: "boolean", default: false },
-    /** @deprecated Without effect: a run takes about seven minutes. */
+    /** @deprecated Has no effect. A run takes about seven minutes. */
     quick: { type: "boolean" },
     help: { type: "boolean", default: false },
   },
@@ -114,7 +114,7 @@ async function main(engine: EngineName): Promise<void> {
   const all = results.flatMap(([, rows]) => rows);
   writeFileSync(RESULTS, `${JSON.stringify(all, null, 2)}\n`);
   if (values.docs) {
-    // Parts can be measured separately, so each says when it was.
+    // Parts can be measured separately, so each records when it ran.
     const measured = Object.fromEntries(printed.map(([name, text]) => [name, `${text}\n\n${run}`]));
     writeFileSync(PAGE, withResults(readFileSync(PAGE, "utf8"), measured));
   }

@@ -27,7 +27,7 @@ const NAMED = ["ms", "µs", "%", "bytes", "per second", "1 = yes"];
 
 export const section = (title: string, table: string): string => `### ${title}\n\n${table}`;
 
-/** A line for each value of `down`, and a column for each of `across`. */
+/** Builds a table with a row per `down` value and a column per `across` value. */
 export function grid(
   rows: readonly Row[],
   down: (row: Row) => string,
@@ -49,7 +49,7 @@ export function cell(row: Row | undefined): string {
   return row.median === null ? "never" : figure(row.median);
 }
 
-/** The median, with the least and the greatest of the runs if they differ. */
+/** Formats the median, plus the minimum and maximum if they differ. */
 function cellWithSpread(row: Row | undefined): string {
   if (row?.min == null || row.max === null || row.min === row.max) return cell(row);
   return `${cell(row)} (${figure(row.min)}–${figure(row.max)})`;
@@ -57,7 +57,7 @@ function cellWithSpread(row: Row | undefined): string {
 
 export const tablesWithSpread = (rows: readonly Row[]): string => tables(rows, cellWithSpread);
 
-/** More digits than three would be noise. */
+/** More than three digits would be noise. */
 function figure(value: number): string {
   if (Number.isInteger(value)) return value.toLocaleString("en");
   const size = Math.abs(value);

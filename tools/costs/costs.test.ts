@@ -7,7 +7,7 @@ import { redlock, upstashLock } from "../bench/peers/rivals.ts";
 import { type Cost, measureCosts } from "./costs.ts";
 import { measureMonths } from "./months.ts";
 
-/** A wait that is held open may take a command more or less, depending on timers. */
+/** A long-polling wait can vary by one command, depending on timers. */
 const TOLERANCE = 0.1;
 
 test("docs/guides/service/costs.md has the figures of npm run costs", async () => {
@@ -59,13 +59,13 @@ describe("the costs of one lock in docs/concepts/costs.md", () => {
     ["@upstash/lock", upstashLock(), /^\|[^|]*@upstash\/lock[^|]*\| +(\d+) \|$/m],
     ["redlock", redlock, /^\|[^|]*redlock[^|]*\| +(\d+) \|$/m],
   ])("%s", async (_name, { connect }, figure) => {
-    /** Takes a free lock with a new client, as a function at the edge does, and releases it. */
+    /** Acquires and releases a lock with a new client, as an edge function does. */
     const lockOnce = async () => {
       const client = await connect(network);
       await (await client.acquire(newName(), 5000, newMark())).release();
       await client.close();
     };
-    await lockOnce(); // the server does not know the scripts yet
+    await lockOnce(); // loads the scripts
     await network.call("resetMeter");
     await lockOnce();
     const { billedCommands: billed } = await network.call("meter");

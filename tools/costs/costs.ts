@@ -7,13 +7,13 @@ import type { Month } from "./month.ts";
 import { measureMonths } from "./months.ts";
 import { upstashPrice } from "./prices.ts";
 
-// `npm run costs`: prints the tables of docs/guides/service/costs.md.
+// `npm run costs` prints the tables for docs/guides/service/costs.md.
 
-/** The database's cost of 1,000 repetitions. */
+/** The database cost of 1,000 operations. */
 export interface Cost {
   readonly what: string;
   readonly requests: number;
-  /** Counted like Upstash: a script, and each call inside it. */
+  /** Counted as Upstash does: each script, plus each call inside it. */
   readonly billed: number;
 }
 
@@ -35,8 +35,7 @@ export async function measureCosts(): Promise<Cost[]> {
 async function measure(gateway: Gateway, { what, options, key, once }: Scenario, nth: number): Promise<Cost> {
   await gateway.command("FLUSHALL");
   const redis = { url: gateway.url, token: "local-token" };
-  // Each with its own name: services are cached by their options, and a new one must not share the previous one's
-  // state.
+  // Services are cached by their options, so use a unique namespace to avoid sharing state between scenarios.
   const service = { redis, operatorKey: OPERATOR_KEY, namespace: `costs-${nth}`, ...options };
   const client = connect(service, key ? await createKey(service, key) : OPERATOR_KEY);
   // The first request loads the scripts and sets the history's TTL.
@@ -59,7 +58,7 @@ async function createKey(service: LockServiceOptions, rights: object): Promise<s
 type Client = ReturnType<typeof connect>;
 type Lease = LeaseAnswer["lease"];
 
-/** A client of a service in this process. The cost does not depend on where it runs. */
+/** A client for an in-process service. Where the service runs doesn't affect the cost. */
 function connect(options: LockServiceOptions, token: string) {
   const app = lockService(options);
   const works: Promise<unknown>[] = [];
@@ -69,7 +68,7 @@ function connect(options: LockServiceOptions, token: string) {
     props: {},
   };
   const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
-  /** @returns the body of a 2xx answer; undefined for any other. */
+  /** @returns the body of a 2xx response, or undefined otherwise. */
   async function post<T>(path: string, body: object): Promise<T | undefined> {
     const answer = await app.request(
       path,
@@ -78,7 +77,7 @@ function connect(options: LockServiceOptions, token: string) {
       context,
     );
     const text = await answer.text();
-    // Events of the same moment are written together. Waiting shows the highest cost, like the page.
+    // Concurrent events are written in one batch. Waiting gives the worst-case cost, which the docs report.
     while (works.length > 0) await Promise.allSettled(works.splice(0));
     return answer.ok ? (JSON.parse(text || "null") as T) : undefined;
   }
@@ -95,12 +94,12 @@ function connect(options: LockServiceOptions, token: string) {
 }
 
 interface Scenario {
-  /** Its name in docs/guides/service/costs.md. */
+  /** The label in docs/guides/service/costs.md. */
   readonly what: string;
   readonly options: Partial<LockServiceOptions>;
-  /** The rights of the API key. Default: the operator's key. */
+  /** The API key's permissions. Default: use the operator key. */
   readonly key?: object;
-  /** @param lease - Of another name, acquired before. */
+  /** @param lease - A previously acquired lease on a different lock. */
   once(client: Client, name: string, lease: Lease, gateway: Gateway): Promise<unknown>;
 }
 
@@ -109,10 +108,10 @@ const PATIENCE_MS = 10_000;
 
 const pair: Scenario["once"] = async ({ lock, unlock }, name) => unlock(await lock(name));
 
-/** The scripts of a wait that has settled: it has joined the queue, and polled once after its stream was open. */
+/** Scripts a waiter runs before going idle: one to join the queue, and one poll after its stream opens. */
 const SCRIPTS_OF_A_WAIT = 2;
 
-/** How many scripts the database has run. Asking is not metered. */
+/** Returns how many scripts the database has run. This query isn't metered. */
 async function countScripts(gateway: Gateway): Promise<number> {
   const statistics = String(await gateway.command("INFO", "commandstats"));
   return Number(/^cmdstat_evalsha:calls=(\d+)/m.exec(statistics)?.[1] ?? 0);
@@ -124,7 +123,7 @@ const handOver: Scenario["once"] = async ({ lock, unlock, post }, name, _lease, 
   const before = await countScripts(gateway);
   const waiting = post<LeaseAnswer>(`/v1/locks/${name}/acquire`, { waitMs: 20_000 });
   const deadline = performance.now() + PATIENCE_MS;
-  // An earlier release would race with the poll, and sometimes save it.
+  // Releasing earlier would race with the poll and sometimes skip it.
   while ((await countScripts(gateway)) < before + SCRIPTS_OF_A_WAIT) {
     if (performance.now() > deadline) throw new Error(`there is no waiter for ${name}`);
     await sleep(5);
@@ -169,7 +168,6 @@ const SCENARIOS: readonly Scenario[] = [
   { what: "… with history", options: {}, once: handOver },
 ];
 
-/** A Markdown table of the costs per 1,000. */
 function costTable(costs: readonly Cost[]): string {
   const rows = costs.map(({ what, requests, billed }) => [
     what,

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { read } from "./figures.ts";
 
-// Times depend on the machine, so the users' page is compared with the recorded benchmark.
+// Timings depend on the machine, so the user docs are checked against the recorded benchmark.
 
-/** The median in a table of the benchmarks' page, in whole milliseconds. */
+/** Reads a median from the benchmarks page, rounded to milliseconds. */
 function recordedMs(part: string, row: string, column: string): number {
   const table = read("docs/maintainers/benchmarks.md").split(`<!-- bench: ${part} -->`)[1]?.split("<!--")[0];
   const [header = [], ...rows] = (table?.match(/^\|.*/gm) ?? []).map((line) => line.split(/ *\| */));

@@ -5,7 +5,7 @@ import { expect } from "vitest";
 export const ROOT = new URL("../../", import.meta.url);
 export const read = (page: string) => readFileSync(new URL(page, ROOT), "utf8");
 
-/** Expects the matches of `form` to be these figures, in the paragraphs that have a certain link or name. */
+/** Asserts that the matches of `form` equal `figures` in paragraphs containing `landmark`, a link or name. */
 export async function expectFigures(
   page: string,
   landmark: string,

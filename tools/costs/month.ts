@@ -1,8 +1,8 @@
-/** What a service that is left on is billed in 30 days. */
+/** The cost of running a service for 30 days. */
 export interface Month {
   readonly what: string;
   readonly billed: number;
-  /** The most requests to the database that one request to the service has caused. */
+  /** The most database requests caused by a single service request. */
   readonly maxRequests: number;
 }
 

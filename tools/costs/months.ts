@@ -8,26 +8,26 @@ import { type Month, perMonth } from "./month.ts";
 import { measureWatching } from "./watching.ts";
 
 interface Scenario {
-  /** Its name in docs/guides/service/costs.md. */
+  /** The label in docs/guides/service/costs.md. */
   readonly what: string;
   readonly otherKeys: number;
   readonly locks?: number;
   readonly jobs?: number;
   /** The paths that are requested together. */
   readonly paths: readonly string[];
-  /** The pause until they are requested again. */
+  /** The delay before requesting the paths again. */
   pauseMs(elapsedMs: number): number;
 }
 
 const MINUTE_MS = 60_000;
-/** This much time is counted, from the start of the service, and multiplied. */
+/** Usage is measured for this long after startup, then extrapolated. */
 const MEASURED_MS = 6 * 60 * MINUTE_MS;
 const OPERATOR_KEY = "operator-key-of-the-cost-test-0001";
 
 const alerting = { paths: ["/healthz"], pauseMs: () => MINUTE_MS };
 const beside = { otherKeys: 200_000, locks: 10, jobs: 10 };
 
-/** In the order of their other keys, which stay. */
+/** Sorted by `otherKeys`, because those keys persist between scenarios. */
 const SCENARIOS: readonly Scenario[] = [
   { what: "alerts on, nothing stored", otherKeys: 0, ...alerting },
   { what: "alerts on, 10 jobs", otherKeys: 0, jobs: 10, ...alerting },
@@ -74,7 +74,7 @@ async function measure(gateway: Gateway, scenario: Scenario, namespace: string):
   for (let i = 0; i < jobs; i++)
     await createCron({ store, namespace }).run({ job: `job-${i}`, occurrence: "first" }, () => {});
 
-  // There is nothing to report. If there were, the gateway would refuse it, and the measurement fail.
+  // No alert should fire. If one did, the gateway would reject it and the measurement would fail.
   const webhooks = [{ kind: "slack", url: `${gateway.url}/webhook` }] as const;
   const alerts = { webhooks, dashboardUrl: "https://locks.example.com", allowInside: true };
   const failures: unknown[] = [];
@@ -92,7 +92,7 @@ async function measure(gateway: Gateway, scenario: Scenario, namespace: string):
     props: {},
   };
 
-  // The service sets no timers for this, so moving its clock is enough.
+  // The service sets no timers for this, so advancing its clock is enough.
   const { now } = Date;
   let elapsedMs = 0;
   Date.now = () => now() + elapsedMs;

@@ -6,12 +6,12 @@ import { lockService } from "../../packages/service/server/index.ts";
 import { LIFETIME_MS, READ_EVERY_MS } from "../../packages/service/server/locks/watch.ts";
 import { type Month, perMonth } from "./month.ts";
 
-// What a tab costs that watches a list of locks, none of which changes.
+// Measures the cost of a browser tab watching a list of locks that never change.
 
 const OPERATOR_KEY = "operator-key-of-the-cost-test-0001";
 const NAMES = Array.from({ length: 100 }, (_, i) => `document:${i}`);
 const HELD = 20;
-/** The time limits of requests are shorter, and stay in real time. */
+/** Timers at least this long are simulated. Request timeouts are shorter and use real time. */
 const MOVED_FROM_MS = 12_000;
 
 export async function measureWatching(gateway: Gateway): Promise<Month[]> {
@@ -22,7 +22,7 @@ export async function measureWatching(gateway: Gateway): Promise<Month[]> {
 }
 
 type MovedTime = ReturnType<typeof moveTime>;
-/** Watches for as long as one stream lasts. `ask` sends a request, and resolves when its response has ended. */
+/** Watches for one stream's lifetime. `ask` sends a request and resolves when the response ends. */
 type Watch = (ask: () => Promise<void>, time: MovedTime) => Promise<void>;
 
 async function measure(gateway: Gateway, what: string, path: string, watch: Watch): Promise<Month> {
@@ -50,7 +50,7 @@ async function measure(gateway: Gateway, what: string, path: string, watch: Watc
   }
 
   using time = moveTime();
-  // The first request of an instance does not process the history.
+  // An instance's first request doesn't process the history.
   await ask("watch/once");
   time.advance(LIFETIME_MS);
   await gateway.meter.reset();
@@ -77,7 +77,7 @@ const followStream: Watch = async (ask, time) => {
   await asked;
 };
 
-/** Takes over the date and the long timers of the service. */
+/** Fakes the date and the service's long timers. */
 function moveTime() {
   const { now } = Date;
   const { setTimeout, clearTimeout } = systemClock;

@@ -8,15 +8,15 @@ import { type OwnMemory, ownMemory } from "./own-memory.ts";
 import { codeOfSdk, SDK_CYCLES } from "./sdk-cycles.ts";
 import { type Quantiles, Timings } from "./timings.ts";
 
-// Many clients in one process: either of the SDK, each with its own store, or of the HTTP API.
+// Runs many clients in one process: either SDK clients, each with its own store, or HTTP API clients.
 
 export interface ClientsOptions {
   readonly via: "sdk" | "http";
   readonly clients: number;
-  /** Cycles started per second, by this process and by all. */
+  /** Cycles started per second by this process (`rate`) and by all processes (`totalRate`). */
   readonly rate: number;
   readonly totalRate: number;
-  /** The gateway's for the SDK, the service's for HTTP. */
+  /** The gateway URL for SDK clients, or the service URL for HTTP clients. */
   readonly url: string;
   readonly token: string;
 }
@@ -24,16 +24,16 @@ export interface ClientsOptions {
 export interface ClientsFigures extends OwnMemory, CycleFigures {
   /** Leases that the store reported as taken by another holder, although no cycle steals one. */
   readonly taken: readonly string[];
-  /** HTTP requests by kind, and answers by status and error code. */
+  /** HTTP requests by kind, and responses by status and error code. */
   readonly requests: Readonly<Record<string, Quantiles>>;
   readonly answers: Readonly<Record<string, number>>;
 }
 
-/** What a process still does after its clients have stopped. */
+/** Activity remaining in a process after its clients stop. */
 export interface Activity {
-  /** Pending timers of the SDK. */
+  /** Pending SDK timers. */
   readonly timers: number;
-  /** What keeps the event loop alive, such as sockets: more than before the first cycle, by type. */
+  /** Resources keeping the event loop alive, such as sockets: the increase since before the first cycle, by type. */
   readonly resources: Record<string, number>;
 }
 
@@ -90,7 +90,7 @@ function activeResources(): Record<string, number> {
 }
 
 const runner = createRunner();
-// Node opens them when they are first used, for instance by a warning, and would then count as new resources.
+// Node opens these streams lazily, for example to print a warning. Open them now so they don't count as new resources.
 for (const stream of [process.stdout, process.stderr]) stream.on("error", () => {});
 let before: Record<string, number> = {};
 
@@ -106,9 +106,9 @@ const calls = {
     requests: timings.summary(),
     answers,
   }),
-  /** Those since the last call. */
+  /** Returns the holds recorded since the last call. */
   holds: async () => holds.splice(0),
-  /** Starts no more cycles. Answers the kinds of those that still run after this time. */
+  /** Stops starting cycles, and returns the kinds of any still running after the timeout. */
   stop: (timeoutMs: number) => runner.stop(timeoutMs),
   async activity(): Promise<Activity> {
     const more = Object.entries(activeResources())

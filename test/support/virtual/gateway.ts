@@ -7,14 +7,14 @@ import { type SimulatedServer, startServer } from "../../../packages/dev/testing
 import { openEventStream } from "../../../packages/dev/testing/simulation/streams.ts";
 import { platformTime, startVirtualTime } from "./time.ts";
 
-/** The parts of a gateway that tests of locks use. */
+/** The parts of a gateway that lock tests use. */
 export type LockGateway = Pick<Gateway, "url" | "faults" | "engine" | "command" | "close">;
 
-/** Latency from a client to the server. Replies have none. */
+/** Client-to-server latency. Responses have no latency. */
 const WAY_MS = 1;
 /** A stream opens its own connection to the engine, which takes longer than a command. */
 const OPENING_MS = 5;
-/** When a server notices that a client has disconnected. */
+/** How long the server takes to notice a client disconnect. */
 const NOTICED_AFTER_MS = 1;
 
 const JSON_TYPE = { "content-type": "application/json" };
@@ -24,8 +24,8 @@ const platformFetch = globalThis.fetch;
 let started = 0;
 
 /**
- * A gateway without sockets: the server of the simulation, under virtual time. `fetch` reaches it, with the faults of a
- * gateway, and nothing else until it is closed.
+ * Starts a socketless gateway backed by the simulation server, under virtual time. It supports fault injection. Until
+ * it's closed, `fetch` can only reach virtual gateways.
  */
 export async function startVirtualGateway(token: string): Promise<LockGateway> {
   const stopTime = startVirtualTime();
@@ -71,7 +71,7 @@ const virtualFetch: typeof fetch = async (input, init) => {
   });
 };
 
-/** Answers a request, after authentication. */
+/** Handles an authenticated request. */
 async function answer(server: SimulatedServer, faults: Faults, request: ReadRequest): Promise<Response> {
   const path = decodeURIComponent(new URL(request.url).pathname);
   const [, channel] = /^\/subscribe\/(.+)$/s.exec(path) ?? [];
@@ -97,7 +97,7 @@ async function answer(server: SimulatedServer, faults: Faults, request: ReadRequ
   return response;
 }
 
-/** Opens an event stream. `cut` breaks it, like a network failure. */
+/** Opens an event stream. `cut` simulates a network failure. */
 function subscribe(
   server: SimulatedServer,
   faults: Faults,

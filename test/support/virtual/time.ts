@@ -3,10 +3,10 @@ import { createRandom, type VirtualTime } from "../../../packages/dev/testing/si
 import { EPOCH_MS } from "../../../packages/dev/testing/simulation/server.ts";
 import { systemClock } from "../../../packages/sdk/core/clock.ts";
 
-/** Any date that no test expects to be in the past. */
+/** An arbitrary date that no test expects to be in the past. */
 const START_MS = Date.UTC(2030, 0, 1);
 
-/** The platform's time, for the simulation's server. */
+/** Adapts the global clock and timers for the simulation server. */
 export const platformTime: Pick<VirtualTime, "nowMs" | "at" | "entered"> = {
   get nowMs() {
     return Date.now() - EPOCH_MS;
@@ -15,7 +15,7 @@ export const platformTime: Pick<VirtualTime, "nowMs" | "at" | "entered"> = {
     const timer = setTimeout(happen, atMs - platformTime.nowMs);
     return { cancel: () => clearTimeout(timer) };
   },
-  // The platform waits for promises anyway.
+  // The runtime already waits for promises.
   entered() {},
 };
 
@@ -23,12 +23,11 @@ let users = 0;
 let stop = () => {};
 
 /**
- * Makes time jump from timer to timer, for everything in this process: once everything that one timer started has
- * settled, the next timer fires. So tests do not wait, and none is late on a busy machine. Sockets, files and other
- * processes do not take part, since time would not wait for them. Random numbers repeat in each run, so results do,
- * too.
+ * Switches the whole process to virtual time: the next timer fires as soon as everything the previous one started has
+ * settled. Tests never wait, and a busy machine can't delay them. Sockets, files, and other processes aren't supported,
+ * because time wouldn't wait for them. Random numbers are seeded, so results are reproducible.
  *
- * @returns restores real time. Of several calls, only the last one counts.
+ * @returns a function that restores real time once every caller has called it.
  */
 export function startVirtualTime(): () => void {
   if (users++ === 0) stop = replacePlatform();
@@ -40,8 +39,8 @@ export function startVirtualTime(): () => void {
 function replacePlatform(): () => void {
   const { waitFor, waitUntil } = vi;
   const { timeout } = AbortSignal;
-  // The SDK keeps random bytes for a second, and each start repeats the same date and the same bytes. A draw at the real
-  // date makes it drop those of the previous start, which would otherwise come twice and give two attempts one id.
+  // The SDK caches random bytes for a second, and every start reuses the same date and seed. Drawing a byte at the real
+  // date discards the previous start's cache, which could otherwise give two attempts the same ID.
   systemClock.randomBytes(1);
   vi.useFakeTimers({
     now: START_MS,
@@ -68,12 +67,12 @@ function replacePlatform(): () => void {
     vi.useRealTimers();
     Object.assign(vi, { waitFor, waitUntil });
     AbortSignal.timeout = timeout;
-    // The platform's own methods are on the prototype.
+    // Deleting the overrides exposes the originals on the prototype.
     for (const name of ["subtle", "getRandomValues"]) Reflect.deleteProperty(crypto, name);
   };
 }
 
-/** Digests and signatures are computed by other threads. Time stops meanwhile. */
+/** Pauses virtual time while other threads compute digests and signatures. */
 function holdingTime(subtle: SubtleCrypto): SubtleCrypto {
   let running = 0;
   const hold = async (work: Promise<unknown>) => {
@@ -92,7 +91,7 @@ function holdingTime(subtle: SubtleCrypto): SubtleCrypto {
   });
 }
 
-/** Like Vitest's `waitUntil`, on the virtual clock. */
+/** Like Vitest's `waitFor`, but on the virtual clock. */
 const virtualWaitFor: typeof vi.waitFor = async (callback, options = {}) => {
   const { interval = 50, timeout = 1000 } = typeof options === "number" ? { timeout: options } : options;
   const deadline = performance.now() + timeout;

@@ -9,16 +9,16 @@ const SAMPLES = 7;
 const SAMPLES_OF_CROWDS = 3;
 const CHANGERS = 20;
 const WAITERS = 30;
-/** Long enough for all waiters to arrive while the function of `once` runs. */
+/** Long enough for all waiters to arrive while the `once` callback runs. */
 const COMPUTE_MS = 800;
 
 interface Scenario {
   readonly title: string;
-  /** The calls of one sample. Default 1. */
+  /** Calls per sample. Default: 1. */
   readonly calls?: number;
   /** Runs before the meter starts. */
   prepare?(worker: EdgeWorker, name: string): Promise<unknown>;
-  /** Takes one sample, and returns the milliseconds that a caller feels. */
+  /** Takes one sample and returns the caller's latency in milliseconds. */
   run(worker: EdgeWorker, name: string, network: Network): Promise<number>;
 }
 
@@ -64,7 +64,7 @@ const SCENARIOS: readonly Scenario[] = [
   },
 ];
 
-/** Returns the shortest time of the samples, since a busy machine only ever adds to it, and the mean cost of a call. */
+/** Returns the fastest sample's time, since machine load only adds latency, and the mean cost per call. */
 async function measure(
   worker: EdgeWorker,
   network: Network,
@@ -88,12 +88,12 @@ async function awaitBackground(worker: EdgeWorker): Promise<void> {
   while ((await worker.call("idle")).inBackground > 0) await sleep(5);
 }
 
-/** What callers in workerd wait for and pay, with a new client for each request. */
+/** Measures latency and cost in workerd, with a new client per request. */
 export async function roundTrips(bench: Bench, rttsMs: readonly number[]): Promise<void> {
   const { network } = bench;
   for (const library of await bundleLibraries()) {
     await using worker = await startEdgeWorker(network, library);
-    // Warm-up, to load scripts, open connections and compile code.
+    // Warm up: load scripts, open connections, and compile code.
     await network.call("setRtt", 0);
     for (const use of ["locked", "update", "once"] as const)
       await measure(worker, network, { run: oneCall(use) });
@@ -113,7 +113,7 @@ export async function roundTrips(bench: Bench, rttsMs: readonly number[]): Promi
   }
 }
 
-/** A table for each round-trip time, with a line for each scenario and a column for each library. */
+/** One table per round-trip time, with a row per scenario and a column per library. */
 export function roundTripTables(rows: readonly Row[]): string {
   return [...Map.groupBy(rows, ({ rttMs }) => rttMs)]
     .map(([rttMs, own]) =>

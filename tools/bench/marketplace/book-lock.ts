@@ -4,13 +4,13 @@ import type { Redis } from "ioredis";
 
 /** Much longer than any trade, so that no lease expires. */
 export const TTL_MS = 10_000;
-/** The book's lock polls every millisecond. */
+/** The book's polling interval. */
 const PAUSE_MS = 1;
 const COMPARE_AND_DELETE = `if redis.call("GET", KEYS[1]) == ARGV[1] then return redis.call("DEL", KEYS[1]) end return 0`;
 
 export type Locked = <T>(name: string, work: () => Promise<T>) => Promise<T>;
 
-/** The lock of "Redis in Action" (6.2): SET NX until it succeeds, and a release that deletes only the caller's own value. */
+/** The lock from "Redis in Action" (6.2). It retries SET NX until it succeeds, and releases with compare-and-delete. */
 export async function bookLock(redis: Redis): Promise<Locked> {
   const digest = (await redis.script("LOAD", COMPARE_AND_DELETE)) as string;
   return async (name, work) => {

@@ -9,7 +9,7 @@ const eachItem = (item: string) => item;
 
 const OPTIONS = { ttlMs: TTL_MS, waitMs: Number.POSITIVE_INFINITY, renew: false };
 
-/** Ways to protect concurrent trades, by their name in the tables. */
+/** Ways to protect concurrent trades, keyed by table label. */
 export const GUARDS = {
   "the book's lock": async (redis) => lockedTrades(redis, await bookLock(redis), wholeMarket),
   WATCH: async (redis) => watchedTrades(redis),
@@ -22,7 +22,10 @@ export const GUARDS = {
 
 export type GuardName = keyof typeof GUARDS;
 
-/** The book's lock on the same names. It comes before the guard in {@link GUARDS}, so it has run in the same turn. */
+/**
+ * The "Redis in Action" lock with the same granularity. It precedes `guard` in {@link GUARDS}, so it has already run
+ * this round.
+ */
 export function rivalOf(guard: GuardName): GuardName {
   return guard.endsWith("per item") ? "the book's lock, per item" : "the book's lock";
 }

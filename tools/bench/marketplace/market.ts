@@ -1,8 +1,8 @@
 import type { Redis } from "ioredis";
 import type { RedisCommand, TransactionFunction } from "../../../packages/sdk/core/index.ts";
 
-// The marketplace of "Redis in Action", chapters 4.4 and 6.2. An item is either in a user's inventory or on the
-// market with its price. The market is one sorted set, so all trades compete for it.
+// The marketplace from "Redis in Action", sections 4.4 and 6.2. An item is either in a user's inventory or listed on
+// the market with a price. All trades contend for the market, which is a single sorted set.
 
 const PRICE = 97;
 /** More than anyone can spend in a run. */
@@ -16,14 +16,14 @@ export const accountOf = (user: string) => `users:${user}`;
 export const newItem = (seller: string, number: number) => `${seller}.${number}`;
 const sellerOf = (item: string) => item.slice(0, item.lastIndexOf("."));
 
-/** Both answer false if there was nothing to trade. */
+/** Both methods return false if there was nothing to trade. */
 export interface Trades {
   /** Moves an item from the seller's inventory to the market. */
   list(item: string): Promise<boolean>;
   buy(buyer: string, item: string): Promise<boolean>;
 }
 
-/** Unprotected trades: each reads first and writes in a second step. */
+/** Unprotected trades that read and write in separate steps. */
 export function trades(redis: Redis): Trades {
   return {
     async list(item) {
@@ -38,7 +38,7 @@ export function trades(redis: Redis): Trades {
   };
 }
 
-/** The same with WATCH, repeated whenever another client has changed what was read (4.4). */
+/** Trades that use WATCH and retry whenever another client changes what they read (4.4). */
 export function watchedTrades(redis: Redis): Trades {
   return {
     async list(item) {
@@ -61,14 +61,14 @@ export function watchedTrades(redis: Redis): Trades {
   };
 }
 
-/** Runs the reads with the grant of an item's lock, and the writes that `decide` returns with its release. */
+/** Runs the reads when acquiring an item's lock, and the writes from `decide` when releasing it. */
 export type Transact = (
   item: string,
   reads: readonly RedisCommand[],
   decide: TransactionFunction,
 ) => Promise<{ readonly written: boolean }>;
 
-/** The same as transactions of Holdfast. */
+/** Trades that use Holdfast transactions. */
 export function transactedTrades(transact: Transact): Trades {
   return {
     async list(item) {
@@ -122,7 +122,7 @@ function handOver(redis: Redis, buyer: string, item: string): Promise<Replies> {
     .exec();
 }
 
-/** A transaction answers null if a watched key has changed. */
+/** A transaction returns null if a watched key changed. */
 function committed(replies: Replies): boolean {
   const failed = replies?.find(([error]) => error)?.[0];
   if (failed) throw failed;

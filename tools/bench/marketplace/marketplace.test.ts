@@ -40,7 +40,7 @@ describe.skipIf(redisServerPath() === null && !process.env.CI)("the marketplace"
       expect(await buy("bob", item)).toBe(true);
       await audit(redis, books(1, 0));
 
-      // Without a lock: cleo read the market before bob paid.
+      // Simulate the race without a lock: cleo read the market before bob paid.
       await redis.zadd(MARKET, 97, item);
       expect(await buy("cleo", item)).toBe(true);
       await expect(audit(redis, books(1, 1))).rejects.toThrow("1 items were listed: 2 purchases");

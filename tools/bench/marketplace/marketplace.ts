@@ -16,7 +16,7 @@ export const CROWDS: readonly Crowd[] = [
   { sellers: 5, buyers: 5 },
 ];
 
-/** Warm-up, to open connections and compile code. */
+/** Time to open connections and compile code. */
 const WARM_UP_MS = 300;
 
 type Trader = Remote<TraderCalls>;
@@ -41,7 +41,7 @@ export async function marketplace(
   for (const trader of traders) stack.use(trader);
 
   await call("setRtt", rttMs);
-  // Without a delay, the proxy would only take CPU time from the traders.
+  // Bypass the proxy when there's no delay, because it would only take CPU time from the traders.
   const port = rttMs > 0 ? tcpPort : server.port;
   for (const crowd of crowds) {
     const title = `sellers + buyers: ${crowd.sellers} + ${crowd.buyers}`;

@@ -4,16 +4,16 @@ import { serve } from "../../../test/support/remote.ts";
 import { GUARDS, type GuardName } from "./guards.ts";
 import { accountOf, FUNDS, inventoryOf, MARKET, newItem, type Trades } from "./market.ts";
 
-// A seller or a buyer, in its own process and with its own connection.
+// A seller or buyer with its own process and connection.
 
 export interface Traded {
   /** The number of trades, including the warm-up. */
   readonly all: number;
-  /** Those after the warm-up. */
+  /** The number of trades after the warm-up. */
   readonly counted: number;
 }
 
-/** Times of the wall clock, which all processes share. */
+/** Wall-clock timestamps, which are comparable across processes. */
 export interface Hours {
   readonly countFrom: number;
   readonly closeAt: number;
@@ -25,7 +25,7 @@ let redis: Redis | undefined;
 let trades: Trades | undefined;
 
 const calls = {
-  /** A new connection has no state of the previous lock. */
+  /** Reconnects so no state carries over from the previous lock. */
   async enter(port: number, guard: GuardName, user: string): Promise<void> {
     redis?.disconnect();
     redis = new Redis({ port, host: "127.0.0.1", disableClientInfo: true });
@@ -70,7 +70,7 @@ async function trade({ countFrom, closeAt }: Hours, once: () => Promise<boolean>
     const now = Date.now();
     if (now >= countFrom && now < closeAt) counted++;
   }
-  // A release in the background must not meet the next market.
+  // Flush background releases so they don't affect the next run.
   await entered()[0].ping();
   return { all, counted };
 }

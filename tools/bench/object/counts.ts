@@ -5,7 +5,7 @@ import { addBill, type Side, startSides } from "./sides.ts";
 const SAMPLES = 10;
 const MINUTE_MS = 60_000;
 
-/** Each prepares a series of calls. A call returns the round trips until its function began. */
+/** Each scenario prepares a series of calls. A call returns the number of round trips before its callback started. */
 const SCENARIOS: Readonly<Record<string, (side: Side) => () => Promise<number>>> = {
   "a free lock": (side) => () => side.call("lock", newName()),
   "once, the first call": (side) => () => side.call("once", newName()),
@@ -19,14 +19,16 @@ const SCENARIOS: Readonly<Record<string, (side: Side) => () => Promise<number>>>
   },
 };
 
-/** What the same calls take in Redis and in a Durable Object. These are counts, so a busy machine does not change them. */
+/**
+ * Compares the same calls on Redis and a Durable Object. The results are counts, so machine load doesn't affect them.
+ */
 export async function objectCounts(bench: Bench): Promise<void> {
   await using started = await startSides(bench.network, 0);
   for (const [title, prepare] of Object.entries(SCENARIOS))
     for (const side of started.sides) {
       const add = begin(bench, title, side.name);
       const call = prepare(side);
-      // Warm-up, to load the scripts, to create the table and the job, and to set the alarm.
+      // Warm up: load the scripts, create the table and job, and set the alarm.
       await call();
       await side.takeBill();
       for (let sample = 0; sample < SAMPLES; sample++) add("round trips", "×", await call());
@@ -35,8 +37,8 @@ export async function objectCounts(bench: Bench): Promise<void> {
 }
 
 /**
- * One table, with a line for each scenario and store. It leaves the bill to tools/costs/steady: the job here is new, so
- * it does not yet pay Upstash for trimming its history.
+ * One table with a row per scenario and store. Billing is left to tools/costs/steady, because this job is too new to
+ * incur Upstash's charges for trimming its history.
  */
 export function objectCountTable(rows: readonly Row[]): string {
   const lineOf = ({ scenario, peer }: Row) => `${scenario}: ${peer}`;

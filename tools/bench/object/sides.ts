@@ -8,7 +8,7 @@ import type { Order, Uses } from "./worker/index.ts";
 import type { Usage } from "./worker/metered-object.ts";
 import type { StoreName } from "./worker/stores.ts";
 
-/** What a provider bills. Each leaves out the other's unit. */
+/** What a provider bills. Upstash omits `rows`, and Cloudflare omits `commands`. */
 interface Bill {
   readonly requests: number;
   readonly commands?: number;
@@ -27,7 +27,7 @@ export interface Side {
   takeBill(): Promise<Bill>;
 }
 
-/** Starts a new workerd, which is `rttMs` away from both stores. */
+/** Starts a new workerd process with a round-trip time of `rttMs` to both stores. */
 export async function startSides(network: Network, rttMs: number) {
   const entry = fileURLToPath(new URL("./worker/index.ts", import.meta.url));
   await network.call("setRtt", rttMs);
@@ -67,7 +67,7 @@ export async function startSides(network: Network, rttMs: number) {
   return { sides: [redis, object], [Symbol.asyncDispose]: () => running.stop() };
 }
 
-/** Adds what one of `calls` has cost. */
+/** Records the average cost per call. */
 export function addBill(add: Add, bill: Bill, calls: number): void {
   const { requests, commands = Number.NaN, rows = Number.NaN, dollars } = bill;
   add("requests", "requests", requests / calls);

@@ -6,11 +6,11 @@ const PINGS = 7;
 
 const atOnce = <T>(count: number, call: () => Promise<T>) => Promise.all(Array.from({ length: count }, call));
 
-/** Many requests of a Worker want one lock: the speed and the cost of a handover. */
+/** Measures handover speed and cost when many Worker requests contend for one lock. */
 export async function objectHandover(bench: Bench, rttMs: number, waiters: number): Promise<void> {
   await using started = await startSides(bench.network, rttMs);
   const contend = (side: Side, name = newName()) => atOnce(waiters, () => side.call("hold", name, HOLD_MS));
-  // Warm-up, to load scripts, open connections and compile code.
+  // Warm up: load scripts, open connections, and compile code.
   for (const side of started.sides) await contend(side);
   await inTurns(bench.runs, started.sides, async (side) => {
     const add = begin(bench, `${waiters} × ${HOLD_MS} ms, for each grant`, side.name, rttMs);
@@ -25,7 +25,10 @@ export async function objectHandover(bench: Bench, rttMs: number, waiters: numbe
   });
 }
 
-/** How many free locks one namespace grants in a second, for each number of callers. Each has a name of its own. */
+/**
+ * Measures uncontended acquisitions per second in one namespace, for each number of callers. Each caller has its own
+ * lock.
+ */
 export async function objectGrants(bench: Bench, crowds: readonly number[], forMs: number): Promise<void> {
   await using started = await startSides(bench.network, 0);
   async function grantsPerSecond(side: Side, callers: number): Promise<number> {

@@ -3,22 +3,22 @@ import { createLocks, restStore, type Store } from "../../../packages/sdk/core/i
 import manifest from "../../package.json" with { type: "json" };
 import type { Network } from "../network.ts";
 
-/** One interface for all lock libraries. */
+/** A common interface for all lock libraries. */
 export interface Peer {
-  /** Its name in the tables: name, version and any setting that differs from the defaults. */
+  /** The table label: name, version, and any non-default settings. */
   readonly name: string;
   /** Whether it connects to Redis directly instead of through the gateway. */
   readonly tcp?: true;
-  /** Creates a client, like another process would. */
+  /** Creates an independent client, as another process would. */
   connect(network: Network): Promise<PeerClient>;
 }
 
 export interface PeerClient {
-  /** Waits until it has the name. Libraries that allow it send `mark` in their requests, which identifies them. */
+  /** Waits for the lock. Libraries that support it include `mark` to identify their requests. */
   acquire(name: string, ttlMs: number, mark: string): Promise<Held>;
   /**
-   * Acquires the name and renews it until it reports a loss. Resolves after the acquire. Undefined if it reports
-   * none.
+   * Resolves once the lock is acquired, then keeps renewing until the library reports it lost. Undefined if the library
+   * never reports losses.
    */
   keep?(name: string, ttlMs: number, onLost: () => void): Promise<void>;
   /** The remaining TTL on the server, in milliseconds. */
@@ -47,7 +47,7 @@ export class CountedRedis extends Redis {
   }
 }
 
-/** A client that has yet to connect. */
+/** Creates a client without connecting. */
 export function redisAt(port: number): CountedRedis {
   const redis = new CountedRedis({
     port,
@@ -56,7 +56,7 @@ export function redisAt(port: number): CountedRedis {
     enableReadyCheck: false,
     disableClientInfo: true,
   });
-  // It reconnects by itself. Without a listener it prints every error.
+  // ioredis reconnects automatically, but prints every error unless there's a listener.
   redis.on("error", () => {});
   return redis;
 }
@@ -64,10 +64,10 @@ export function redisAt(port: number): CountedRedis {
 /** The default: waiters are notified. */
 export const holdfast: Peer = peer("holdfast", (store) => store);
 
-/** With leases no longer than the claim window, which a waiter need not confirm. */
+/** Uses leases no longer than `claimMs`, so waiters don't need to confirm them. */
 export const holdfastShort: Peer = peer("holdfast (short leases)", (store) => store, 2000);
 
-/** With a store that cannot stream, so that waiters poll. */
+/** Uses a store that can't stream, so waiters poll. */
 export const holdfastPolling: Peer = peer("holdfast (polling)", (store) => ({ run: store.run }));
 
 function peer(name: string, as: (store: Store) => Store, maxTtlMs = Number.POSITIVE_INFINITY): Peer {

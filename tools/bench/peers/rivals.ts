@@ -9,7 +9,7 @@ import { type CountedRedis, type Peer, type PeerClient, redisAt, withVersion } f
 
 type Client = Pick<PeerClient, "acquire"> & Partial<PeerClient>;
 
-/** A library that connects to Redis itself. */
+/** Wraps a library that connects directly to Redis. */
 function overTcp(
   library: Parameters<typeof withVersion>[0],
   clientOf: (redis: CountedRedis, pttl: (key: string) => Promise<number>) => Client,
@@ -48,14 +48,14 @@ export const redisSemaphore: Peer = overTcp("redis-semaphore", (redis, pttl) => 
     },
     leftMs: (name) => pttl(`mutex:${name}`),
     async close() {
-      // Its renewal on a closed connection would be an unhandled rejection.
+      // Renewing on a closed connection would cause an unhandled rejection.
       for (const mutex of kept) mutex.stopRefresh();
       redis.disconnect();
     },
   };
 });
 
-/** Resolves when `using` runs the work, which ends when the lock is lost. */
+/** Resolves when `using` starts its callback, which runs until the lock is lost. */
 function whileHeld(
   using: (work: (signal: AbortSignal) => Promise<void>) => Promise<unknown>,
   onLost: () => void,
@@ -66,15 +66,15 @@ function whileHeld(
       await new Promise((lost) => signal.addEventListener("abort", lost));
       onLost();
     };
-    // On an unresponsive server a release fails, which is not measured here.
+    // Releasing fails on an unresponsive server, but that isn't measured here.
     using(work).catch(reject);
   });
 }
 
-/** By default it gives up after ten retries. Here it retries until it succeeds. */
+/** Configured to retry indefinitely instead of the default ten times. */
 export const redlock: Peer = overTcp("redlock", (redis, pttl) => {
   const client = new Redlock([redis], { retryCount: -1 });
-  // It emits an error event whenever the lock is held.
+  // Redlock emits an error event whenever the lock is already held.
   client.on("error", () => {});
   return {
     async acquire(name, ttlMs) {
@@ -86,7 +86,7 @@ export const redlock: Peer = overTcp("redlock", (redis, pttl) => {
   };
 });
 
-/** By default it gives up after some retries. Here it retries with its own delay until it succeeds. */
+/** Configured to retry indefinitely, with its default delay. */
 export const redlockUniversal: Peer = overTcp("redlock-universal", (redis, pttl) => {
   const adapter = new IoredisAdapter(redis);
   return {
@@ -100,7 +100,7 @@ export const redlockUniversal: Peer = overTcp("redlock-universal", (redis, pttl)
   };
 });
 
-/** It has no renewal, so it reports no loss. */
+/** Verrou doesn't renew locks, so it never reports a loss. */
 export const verrou: Peer = overTcp("@verrou/core", (redis) => {
   const driver = redisStore({ connection: redis as never });
   const locks = new Verrou({ default: "redis", stores: { redis: { driver } } });
@@ -113,19 +113,16 @@ export const verrou: Peer = overTcp("@verrou/core", (redis) => {
   };
 });
 
-/** Its default polling interval. */
+/** The default polling interval of `@upstash/lock`. */
 const DEFAULT_DELAY_MS = 100;
 
-/**
- * By default it gives up after three attempts, and most waiters would never get the lock. Here it retries until it
- * succeeds.
- */
+/** Configured to retry indefinitely. With the default three attempts, most waiters would never get the lock. */
 export function upstashLock(delayMs: number = DEFAULT_DELAY_MS): Peer {
   const retry = { attempts: Number.MAX_SAFE_INTEGER, delay: delayMs };
   return {
     name: `${withVersion("@upstash/lock")}${delayMs === DEFAULT_DELAY_MS ? "" : ` (delay ${delayMs} ms)`}`,
     async connect({ url, token }) {
-      // One class at run time, declared once per module system.
+      // The same class at runtime, but each module system declares its own type.
       const redis = new Redis({ url, token, enableTelemetry: false }) as unknown as LockCreateConfig["redis"];
       return {
         async acquire(name, ttlMs, mark) {

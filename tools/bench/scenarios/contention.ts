@@ -8,7 +8,7 @@ export interface ContentionScenario {
   readonly holdMs: number;
   /** Time between arrivals; 0 if all arrive at once. */
   readonly spacingMs: number;
-  /** One client for all waiters, like in one process, or one each, like on separate machines. */
+  /** Whether waiters share one client, as in a single process, or have one each, as on separate machines. */
   readonly clients: "one" | "each";
 }
 
@@ -17,7 +17,7 @@ function title({ waiters, holdMs, spacingMs, clients }: ContentionScenario): str
   return `${waiters} × ${holdMs} ms, ${arrivals}, ${clients === "one" ? "one client" : `${waiters} clients`}`;
 }
 
-/** Many waiters for one name: requests, speed and order of the handovers. */
+/** Measures request count, handover speed, and ordering when many waiters contend for one lock. */
 export async function contention(
   bench: Bench,
   rttMs: number,
@@ -27,7 +27,7 @@ export async function contention(
   const { network } = bench;
   const count = scenario.clients === "one" ? 1 : scenario.waiters;
   await compare(bench, title(scenario), { rttMs, count }, peers, async (clients, add, peer) => {
-    // Warm-up, to open connections and load scripts.
+    // Warm up: open connections and load scripts.
     for (const client of clients) await (await client.acquire(newName(), 5000, newMark())).release();
     const bareMs = await bareRoundTripMs(network);
     const marks = Array.from({ length: scenario.waiters }, newMark);
@@ -41,7 +41,7 @@ export async function contention(
     await network.call("heal");
 
     const grants = result.granted.length;
-    // On one TCP connection, commands arrive in the order in which they were sent.
+    // On one TCP connection, commands arrive in the order they were sent.
     const arrived = arrivals.length === grants ? arrivals : marks;
     add("requests per grant", "requests", (peer.tcp ? sent() - sentBefore : requests) / grants);
     add("billed per grant", "commands", billedCommands / grants);
@@ -51,7 +51,7 @@ export async function contention(
   });
 }
 
-/** The median time of a request that does nothing. */
+/** The median latency of a no-op request. */
 async function bareRoundTripMs({ url, token }: Network): Promise<number> {
   const ping = { method: "POST", headers: { authorization: `Bearer ${token}` }, body: '["PING"]' };
   const times: number[] = [];
@@ -63,8 +63,7 @@ async function bareRoundTripMs({ url, token }: Network): Promise<number> {
 const TTL_MS = 10_000;
 
 /**
- * Each waiter acquires the name once, holds it for `holdMs` and releases it. Waiters are distributed evenly over the
- * clients.
+ * Each waiter acquires the lock once, holds it for `holdMs`, and releases it. Waiters are spread evenly across clients.
  */
 async function contend(
   clients: readonly PeerClient[],
@@ -104,12 +103,12 @@ async function contend(
     gapMs: quantile(gaps, 0.5),
     /** How often a client was granted the lock while another one held it. */
     overlaps,
-    /** The waiters, in the order of their grants. */
+    /** The waiters, in acquisition order. */
     granted,
   };
 }
 
-/** The percentage of all pairs that were granted in the opposite order of their arrival. */
+/** The percentage of waiter pairs that acquired the lock out of arrival order. */
 export function inversions(arrived: readonly string[], granted: readonly string[]): number {
   const place = new Map(arrived.map((mark, i) => [mark, i]));
   let turned = 0;

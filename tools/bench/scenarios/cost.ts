@@ -2,16 +2,17 @@ import { type AcquireOptions, createGuard } from "../../../packages/sdk/core/ind
 import { newName } from "../bench.ts";
 import { type Client, newNames, queueUp, type Work } from "../growth.ts";
 
-/** A lease, or another object that ends with `release`. */
 interface Taken {
   release(): Promise<unknown>;
 }
 
 interface Primitive {
   readonly name: string;
-  /** A complete use without contention. */
+  /** Runs one complete, uncontended operation. */
   alone(client: Client, name: string): Promise<unknown>;
-  /** For many clients of one name. `block` blocks every `take` until it is released. Undefined if it never waits. */
+  /**
+   * The contended case: `block` makes every `take` wait until it's released. Undefined if the primitive never waits.
+   */
   readonly contended?: (client: Client, name: string) => { take(): Promise<Taken>; block(): Promise<Taken> };
 }
 
@@ -73,7 +74,7 @@ const PRIMITIVES: readonly Primitive[] = [
   },
 ];
 
-/** Uses of free locks, one after the other. */
+/** Sequential, uncontended operations. */
 export const FREE: readonly Work[] = PRIMITIVES.map(({ name, alone }) => ({
   what: `${name}, free`,
   async prepare(client, count) {
@@ -86,13 +87,14 @@ export const FREE: readonly Work[] = PRIMITIVES.map(({ name, alone }) => ({
   },
 }));
 
-/** Clients that all wait for one name, and release it as soon as they have it. The first one blocks the others. */
+/** Clients wait for one lock and release it as soon as they acquire it. The first client blocks the others. */
 export const CONTENDED: readonly Work[] = PRIMITIVES.flatMap(({ name, alone, contended }) => {
   if (!contended) return [];
   const prepare: Work["prepare"] = async (client, count) => {
     await alone(client, newName());
     const { block, take } = contended(client, newName());
-    // Readers are granted all at once, but a thousand releases cannot be sent at once: each lane sends one at a time.
+    // Readers all acquire together, but a thousand releases can't be sent concurrently, so each lane sends one at a
+    // time.
     const lanes: Promise<unknown>[] = [];
     const once = async (lane: number) => {
       const taken = await take();

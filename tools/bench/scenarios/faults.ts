@@ -3,10 +3,10 @@ import { type Bench, compare, newMark, newName, timed } from "../bench.ts";
 import type { Held, Peer } from "../peers/peer.ts";
 
 const TTL_MS = 3000;
-/** After this, the lock counts as never granted. */
+/** After this long, the lock is treated as never acquired. */
 const LIMIT_MS = 6000;
 
-/** The first acquire is executed, but its reply is lost. When is the lock granted? */
+/** Measures the time to acquire a lock when the first request executes but its response is lost. */
 export async function lostReply(bench: Bench, rttMs: number, peers: readonly Peer[]): Promise<void> {
   const { call } = bench.network;
   await compare(bench, "first reply lost, TTL 3 s", { rttMs }, peers, async ([client], add, peer) => {
@@ -17,7 +17,7 @@ export async function lostReply(bench: Bench, rttMs: number, peers: readonly Pee
     const granted = timed(async () => {
       held = await client.acquire(newName(), TTL_MS, mark);
     });
-    // After the limit the result does not matter, including errors of closed connections.
+    // Ignore errors after the time limit, including those from closed connections.
     granted.catch(() => {});
     add("granted after", "ms", await Promise.race([granted, sleep(LIMIT_MS, Number.POSITIVE_INFINITY)]));
     await held?.release();
@@ -25,10 +25,10 @@ export async function lostReply(bench: Bench, rttMs: number, peers: readonly Pee
 }
 
 const SILENT_TTL_MS = 1000;
-/** How long after the expiry a report still counts. */
+/** How long after the lease expires to wait for a loss report. */
 const PATIENCE_MS = 4000;
 
-/** The server stops answering while a lease is held and renewed. When does the library report the loss, if at all? */
+/** Measures when, if ever, a library reports a lost lease after the server stops responding to renewals. */
 export async function silentServer(bench: Bench, rttMs: number, peers: readonly Peer[]): Promise<void> {
   const { network } = bench;
   await compare(bench, "silent server, TTL 1 s", { rttMs }, peers, async ([{ keep, leftMs }], add, peer) => {

@@ -6,16 +6,16 @@ import { microsIn } from "../command-stats.ts";
 import { bookLock, type Locked } from "../marketplace/book-lock.ts";
 
 const BOOK = "the book's lock";
-/** The server's figures are wall time. A batch is so short that most are not interrupted by another process. */
+/** The server reports wall time, so batches are short enough that most aren't interrupted by another process. */
 const BATCH = 10;
 
-/** A release remembers its attempt, so the record of a name that is used again and again is longer. */
+/** A release stores its attempt ID, so a frequently reused lock has a larger record. */
 const NAMES: Readonly<Record<string, () => string>> = {
   "a new name": newName,
   "the same name": () => "bench:same",
 };
 
-/** The server's time for a free lock that is taken and released, by INFO commandstats. Needs redis-server. */
+/** Measures server time for an uncontended acquire and release, using INFO commandstats. Requires redis-server. */
 export async function serverCpu(bench: Bench, batches: number): Promise<void> {
   const server = bench.network.redis;
   if (!server) return;
@@ -29,7 +29,7 @@ export async function serverCpu(bench: Bench, batches: number): Promise<void> {
   };
 
   async function microsEach(peer: string, locked: Locked, chooseName: () => string): Promise<number> {
-    // The time of a script includes that of its commands, so Holdfast's SET must not count again.
+    // A script's time includes its commands, so don't count Holdfast's SET twice.
     const commands = peer === BOOK ? ["set", "evalsha"] : ["evalsha"];
     const before = await microsIn(redis, commands);
     for (let i = 0; i < BATCH; i++) await locked(chooseName(), async () => {});

@@ -3,7 +3,7 @@ import { bundledSize } from "../../../scripts/bundle.ts";
 import { type Bench, begin } from "../bench.ts";
 import { withVersion } from "../peers/peer.ts";
 
-/** The size of an import with all dependencies, bundled, minified and gzipped. Node's own modules do not count. */
+/** Each import is measured with all its dependencies, bundled, minified, and gzipped. Node built-ins are excluded. */
 const IMPORTS: Record<string, string> = {
   holdfast: `export { createMutexes, restStore } from "../../../dist/mutex.js";`,
   "holdfast (every kind)": `export { createLocks, restStore } from "../../../dist/index.js";`,

@@ -4,7 +4,7 @@ import { idempotent } from "../../../packages/sdk/http/index.ts";
 import { createOnce } from "../../../packages/sdk/once/index.ts";
 import { type Env, type Usage, withMeter } from "./meter.ts";
 
-/** Each creates its client anew, as a function at the edge does. */
+/** Each call creates a new client, as an edge function does. */
 type Call = (env: Env, key: string) => Promise<unknown>;
 
 export const first: Call = (env, key) => isFirst(key, { forMs: 600_000, env });
@@ -24,7 +24,7 @@ export const request: Call = async (env, key) => {
   return (await route(new Request("https://shop.example/orders", { method: "POST", headers }))).text();
 };
 
-/** The cost of a call with a new key, and of the next call with that key, once the server knows the scripts. */
+/** Measures the first and second calls with a new key, after the scripts are loaded. */
 export function measureCall(call: Call): Promise<{ readonly fresh: Usage; readonly repeated: Usage }> {
   return withMeter(async (env, count) => {
     await call(env, "loads-the-scripts");

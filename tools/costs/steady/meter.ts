@@ -1,6 +1,6 @@
 import { startVirtualGateway } from "../../../test/support/virtual/gateway.ts";
 
-/** The variables that name a database. */
+/** The database's environment variables. */
 export interface Env extends Record<string, string> {
   readonly UPSTASH_REDIS_REST_URL: string;
   readonly UPSTASH_REDIS_REST_TOKEN: string;
@@ -11,7 +11,7 @@ export interface Usage {
   readonly commands: number;
 }
 
-/** Counts what some work costs, with what it sends in the background. */
+/** Measures the cost of `work`, including its background requests. */
 export type Count = (work: () => Promise<unknown>) => Promise<Usage>;
 
 const TOKEN = "cost-token";
@@ -20,8 +20,8 @@ const BACKGROUND_MS = 100;
 export const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
 /**
- * Measures on an empty database under virtual time, where days pass at once. Like the gateway's meter, it takes the
- * billed commands from the server's own statistics.
+ * Runs a measurement on an empty database under virtual time, so days pass instantly. Like the gateway's meter, it
+ * reads billed commands from the server's statistics.
  */
 export async function withMeter<T>(measure: (env: Env, count: Count) => Promise<T>): Promise<T> {
   const gateway = await startVirtualGateway(TOKEN);

@@ -4,7 +4,7 @@ import { expectFigures, ROOT } from "../figures.ts";
 import { measureEditor } from "./running.ts";
 import { freeEveryMinutes, measurePrices, type Prices, priceTable, rounded } from "./table.ts";
 
-// After a change of a price, this writes the new figures into the pages:
+// After a price change, update the figures in the docs with:
 //   npx vitest run --project tools tools/costs/steady --update
 
 let prices: Prices;

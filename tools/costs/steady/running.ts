@@ -8,15 +8,15 @@ import { lockService } from "../../../packages/service/server/index.ts";
 import { ISSUER, signToken } from "../../../test/client/users.ts";
 import { scaled, sleep, type Usage, withMeter } from "./meter.ts";
 
-// What goes on for months, measured once it has settled.
+// Measures the steady-state cost of long-running workloads.
 
-/** More than a job's history keeps, so that the measured runs have to trim it. */
+/** Exceeds the job's history limit, so the measured runs have to trim the history. */
 const EARLIER_RUNS = TASK_LIMITS.runs.max + 20;
 const MEASURED_RUNS = 60;
-/** Long enough to meet the duplicates, and too short for a renewal. */
+/** Long enough to overlap with duplicate deliveries, but too short to need a renewal. */
 export const SHORT_WORK_MS = 1000;
 
-/** The average cost of a run of a job that fires every `everyMs`, and the cost of a duplicate delivery. */
+/** Measures the average cost per run of a job that fires every `everyMs`, and the cost of a duplicate delivery. */
 export function measureJob(
   cron: string,
   everyMs: number,
@@ -42,8 +42,8 @@ export function measureJob(
 }
 
 /**
- * The average cost of an occurrence of a five-minute job that several servers fire. Each keeps its client, and all but
- * the first find the job running.
+ * Measures the average cost per scheduled run when multiple servers fire a five-minute job. Each server reuses its
+ * client, and all but the first find the job already running.
  */
 export function measureServers(servers: number, workMs: number): Promise<Usage> {
   return withMeter(async (env, count) => {
@@ -66,7 +66,7 @@ export function measureServers(servers: number, workMs: number): Promise<Usage> 
   });
 }
 
-/** An hour of an election's leader, with the default lease. */
+/** Measures one hour as an election's leader, with the default lease. */
 export function measureLeader(): Promise<Usage> {
   return withMeter(async (env, count) => {
     const locks = createLocks({ env });
@@ -78,17 +78,17 @@ export function measureLeader(): Promise<Usage> {
   });
 }
 
-/** The service stores the end of a renewed lease twice an hour, so a shorter time would miss some of its cost. */
+/** The service stores a renewed lease's expiration twice an hour, so a shorter measurement would miss some cost. */
 const EDITED_MS = HOUR_MS / 2;
-/** The first minutes also have the grant's events, and the alerts that follow them. */
+/** Skips the first few minutes, which include the acquisition's events and the resulting alerts. */
 const SETTLED_MS = 4 * MINUTE_MS + 1000;
-/** As `useLock` has them. */
+/** Matches the `useLock` settings. */
 const EDITOR_LEASE = { ttlMs: 15_000, renew: { maxHoldMs: 24 * HOUR_MS } };
 
 /**
- * An hour of a user who holds a lock through the service, which has its history on.
+ * Measures one hour of holding a lock through the service, with history enabled.
  *
- * @param isWhole - Whether the page also watches the lock, as `useLock` does, and the service has alerts.
+ * @param isWhole - Whether the page also watches the lock, as `useLock` does, and the service has alerts enabled.
  */
 export function measureEditor(isWhole: boolean): Promise<Usage> {
   return withMeter(async (env, count) => {

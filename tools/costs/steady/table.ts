@@ -28,7 +28,7 @@ export async function measurePrices() {
   };
 }
 
-/** The table of docs/concepts/costs.md. */
+/** Builds the table for docs/concepts/costs.md. */
 export function priceTable(prices: Prices): string {
   const { first, once, request, eachMinute } = prices;
   return markdownTable(
@@ -75,7 +75,7 @@ function monthRow(what: string, usage: Usage, everyMs: number): string[] {
   return [what, rounded(requests), rounded(commands), covered, price];
 }
 
-/** The fewest whole minutes between two runs with which a job stays within the free tier. */
+/** The shortest interval, in whole minutes, that keeps a job within the free tier. */
 export function freeEveryMinutes(occurrence: Usage): number {
   return Math.ceil((occurrence.commands * MONTH_MS) / MINUTE_MS / FREE_COMMANDS);
 }

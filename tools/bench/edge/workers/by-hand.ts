@@ -1,7 +1,7 @@
 import { POLL_MS, post, sleep, TTL_MS, worker } from "./worker.ts";
 
-// SET NX and a compare-and-delete over `fetch`, with every trick of Holdfast: the release is in the background, a read
-// travels with the lock, and a write with its release. It has no queue, renewal, retries or time limits.
+// A handwritten lock: SET NX and compare-and-delete over `fetch`. Like Holdfast, it releases in the background and
+// piggybacks reads on the acquire and writes on the release. It has no queue, renewal, retries, or timeouts.
 
 const IF_HELD = "if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end ";
 const RELEASE = `${IF_HELD}return redis.call('DEL', KEYS[1])`;

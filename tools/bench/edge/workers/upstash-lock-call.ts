@@ -3,7 +3,7 @@ import { Redis } from "@upstash/redis/cloudflare";
 import { TTL_MS, workerOfCall } from "./worker.ts";
 
 export default workerOfCall(async (id, { url, token }) => {
-  // One class at run time, declared once per entry.
+  // The same class at runtime, but each entry point declares its own type.
   const redis = new Redis({ url, token, enableTelemetry: false }) as unknown as LockCreateConfig["redis"];
   const lock = new Lock({ id, redis, lease: TTL_MS });
   return (await lock.acquire()) && (await lock.release());

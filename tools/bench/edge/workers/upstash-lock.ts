@@ -2,16 +2,16 @@ import { Lock, type LockCreateConfig } from "@upstash/lock";
 import { Redis } from "@upstash/redis/cloudflare";
 import { POLL_MS, sleep, TTL_MS, worker } from "./worker.ts";
 
-// It releases in the background, too. Its API lets no read or write travel with the lock.
+// This Worker also releases in the background, but @upstash/lock can't piggyback reads or writes on lock requests.
 
 export default worker(({ url, token }, waitUntil) => {
   const redis = new Redis({ url, token, enableTelemetry: false, automaticDeserialization: false });
 
-  /** Returns `undefined` if the lock was busy for all attempts. */
+  /** Returns `undefined` if the lock was held on every attempt. */
   async function locked<T>(name: string, attempts: number, work: () => Promise<T>): Promise<T | undefined> {
     const lock = new Lock({
       id: `lock:${name}`,
-      // One class at run time, declared once per entry.
+      // The same class at runtime, but each entry point declares its own type.
       redis: redis as unknown as LockCreateConfig["redis"],
       lease: TTL_MS,
       retry: { attempts, delay: attempts > 1 ? POLL_MS : 0 },

@@ -1,4 +1,4 @@
-// The Worker of the benchmark. Each library has an entry of its own, so that it pays for its own code only.
+// Shared code for the benchmark Workers. Each library has its own entry point, so only its own code is measured.
 
 export interface Database {
   readonly url: string;
@@ -7,34 +7,33 @@ export interface Database {
 
 export type WaitUntil = (work: Promise<unknown>) => void;
 
-/** The three uses of a lock. Each waits for as long as it takes. */
+/** The three lock use cases. Each waits indefinitely. */
 export interface Library {
   locked(name: string, work: () => Promise<void>): Promise<unknown>;
   update(key: string, change: (value: string | null) => string): Promise<unknown>;
   once(key: string, compute: () => Promise<string>): Promise<string>;
 }
 
-/** The lease of every library. */
 export const TTL_MS = 30_000;
-/** The pause of the libraries that poll. */
+/** The interval for libraries that poll. */
 export const POLL_MS = 20;
 
-/** `ping` is one request to the database without a lock, `idle` none. */
+/** `ping` sends one database request without locking. `idle` sends none. */
 export type Use = keyof Library | "ping" | "idle";
 
-/** Times of the Worker's wall clock. */
+/** Timestamps from the Worker's wall clock. */
 export interface Timing {
   readonly startedAt: number;
   readonly answeredAt: number;
-  /** When the function of `once` returned, if this call ran it. */
+  /** When the `once` callback returned, if this call ran it. */
   readonly computedAt?: number;
-  /** How much work in `waitUntil`, of any request, has not ended. */
+  /** The number of pending `waitUntil` promises across all requests. */
   readonly inBackground: number;
 }
 
 export const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Sends one command, or several in one request, over the REST protocol. */
+/** Sends one or more commands in a single REST request. */
 export async function post<T>({ url, token }: Database, path: string, body: unknown): Promise<T> {
   const headers = { authorization: `Bearer ${token}` };
   const response = await fetch(`${url}${path}`, { method: "POST", headers, body: JSON.stringify(body) });
@@ -42,7 +41,7 @@ export async function post<T>({ url, token }: Database, path: string, body: unkn
   return (await response.json()) as T;
 }
 
-/** Answers `/<use>?name=…&workMs=…` with its {@link Timing}. Each request creates its own client. */
+/** Responds to `/<use>?name=…&workMs=…` with its {@link Timing}. Each request creates its own client. */
 export function worker(connect: (database: Database, waitUntil: WaitUntil) => Library) {
   let inBackground = 0;
   return {
@@ -77,7 +76,7 @@ export function worker(connect: (database: Database, waitUntil: WaitUntil) => Li
   };
 }
 
-/** Answers `/call?name=…` after one call, which resolves to whether it has done its work, and `/idle` without one. */
+/** `/call?name=…` invokes `call`, which resolves to whether it did its work. `/idle` responds without invoking it. */
 export function workerOfCall(
   call: (name: string, env: Database, ctx: { waitUntil: WaitUntil }) => Promise<boolean>,
 ) {

@@ -5,7 +5,7 @@ import { sleep, type WaitUntil } from "../../edge/workers/worker.ts";
 import { METER_URL } from "./metered-object.ts";
 import { type Connection, connect, type Env, type StoreName } from "./stores.ts";
 
-// One Worker that does the same with either store. Each request creates its own client.
+// A Worker that runs the same operations on either store. Each request creates its own client.
 
 export { MeteredObject } from "./metered-object.ts";
 
@@ -21,7 +21,7 @@ export interface Order {
 function usesOf({ store, roundTrips }: Connection, { HOLDFAST }: Env, waitUntil: WaitUntil) {
   const locks = createLocks({ store, waitUntil });
   return {
-    // These three return the round trips until the caller's function begins.
+    // These three return the number of round trips before the callback starts.
     lock: (name: string) => locks.request(name, roundTrips),
     once: async (key: string) => (await createOnce({ store, waitUntil })(key, roundTrips)).result,
     async cron(job: string, scheduledTime: number) {
@@ -34,14 +34,14 @@ function usesOf({ store, roundTrips }: Connection, { HOLDFAST }: Env, waitUntil:
       return untilWork;
     },
 
-    /** The milliseconds of one request that only reads. */
+    /** Returns the latency of one read-only request, in milliseconds. */
     async ping(name: string) {
       const startedAt = Date.now();
       await locks.inspect(name);
       return Date.now() - startedAt;
     },
 
-    /** Waits for the lock, and returns when it had it. */
+    /** Waits for the lock and returns the interval it was held. */
     hold: (name: string, holdMs: number) =>
       locks.request(name, { waitMs: 60_000 }, async () => {
         const from = Date.now();
@@ -49,7 +49,7 @@ function usesOf({ store, roundTrips }: Connection, { HOLDFAST }: Env, waitUntil:
         return { from, until: Date.now() };
       }),
 
-    /** Takes and releases a lock until this time, and returns how often. */
+    /** Repeatedly acquires and releases a lock until the deadline, and returns the count. */
     async repeat(name: string, until: number) {
       let grants = 0;
       do {
@@ -63,7 +63,7 @@ function usesOf({ store, roundTrips }: Connection, { HOLDFAST }: Env, waitUntil:
 }
 
 export default {
-  /** Answers when the work in the background has ended too, so that the meters are complete. */
+  /** Waits for background work before responding, so the meters are complete. */
   async fetch(request: Request, env: Env): Promise<Response> {
     const { store, rttMs, use, args } = (await request.json()) as Order;
     const background: Promise<unknown>[] = [];

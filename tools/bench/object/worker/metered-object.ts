@@ -1,11 +1,11 @@
 import { HoldfastObject } from "holdfast/durable-object";
 
-/** What an object has done since its meter was last read. */
+/** An object's usage since its meter was last read. */
 export interface Usage {
   readonly requests: number;
-  /** As workerd's SQLite reports them. Setting the alarm counts as one. */
+  /** As reported by workerd's SQLite. Setting the alarm counts as one row. */
   readonly writtenRows: number;
-  /** How many more rows it has. Each is deleted when it has expired, which is billed as a write. */
+  /** Net rows added. Each is deleted after it expires, which is billed as a write. */
   readonly addedRows: number;
 }
 
@@ -21,10 +21,10 @@ interface Storage {
   setAlarm(time: number): Promise<void>;
 }
 
-/** Outside of the object, which may be evicted. The benchmark uses one object only. */
+/** Stored outside the object so it survives eviction. The benchmark only uses one object. */
 const meter = { requests: 0, writtenRows: 0, rows: 0 };
 
-/** `HoldfastObject` as it is, with a meter for what Cloudflare bills. */
+/** `HoldfastObject` with a meter for the usage Cloudflare bills. */
 export class MeteredObject extends HoldfastObject {
   readonly #sql: Storage["sql"];
 
@@ -52,7 +52,7 @@ function countWrites(storage: Storage): void {
   const exec = storage.sql.exec.bind(storage.sql);
   storage.sql.exec = (...query) => {
     const cursor = exec(...query);
-    // A cursor's count is final when all its rows have been read.
+    // A cursor's count is only final after all its rows are read.
     const rows = cursor.toArray();
     meter.writtenRows += cursor.rowsWritten;
     return { rowsWritten: cursor.rowsWritten, toArray: () => rows };

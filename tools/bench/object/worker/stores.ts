@@ -19,11 +19,11 @@ export interface Env extends Database {
 
 export interface Connection {
   readonly store: Store;
-  /** The longest chain of answered requests in which each was sent after the answer to the one before. */
+  /** The length of the longest chain of completed, sequential requests. */
   roundTrips(): number;
 }
 
-/** A store for one request. `rttMs` delays the way to the object; the gateway delays that to Redis. */
+/** Creates a store for one request. `rttMs` applies to the Durable Object; the gateway adds Redis's latency. */
 export function connect(name: StoreName, { url, token, HOLDFAST }: Env, rttMs: number): Connection {
   let roundTrips = 0;
   async function counted(send: () => Promise<Response>): Promise<Response> {
@@ -42,7 +42,7 @@ export function connect(name: StoreName, { url, token, HOLDFAST }: Env, rttMs: n
   return { store, roundTrips: () => roundTrips };
 }
 
-/** Delays the request, its answer, and the events of its socket. */
+/** Delays the request, its response, and its socket events. */
 async function delayed(send: () => Promise<Response>, oneWayMs: number): Promise<Response> {
   if (oneWayMs === 0) return send();
   await sleep(oneWayMs);
