@@ -16,7 +16,7 @@ const ROOT = fileURLToPath(new URL(".", import.meta.url));
 const WITH_TESTS = [...readdirSync(PACKAGES).map((name) => `packages/${name}`), "test", "tools"];
 const BUILT = /(?:^|[\\/])(?:dist|\.next|\.wrangler)(?:$|[\\/])|\.generated\.ts$/;
 
-/** The examples import the package by its name. Tests run them, like all else, with the sources. */
+/** The examples import the package by name, so point those imports at the source. */
 const alias = Object.entries(ENTRIES).map(([subpath, source]) => ({
   find: new RegExp(`^holdfast${subpath.slice(1)}$`),
   replacement: fileURLToPath(new URL(`packages/${source}`, import.meta.url)),
@@ -30,14 +30,14 @@ const shared = {
     "test/support/property-seed.ts",
     "test/support/each-try.ts",
   ],
-  // These end what hangs. Nothing fails for being slow.
+  // These timeouts only catch hangs. Tests shouldn't fail for being slow.
   hookTimeout: 120_000,
   testTimeout: 60_000,
 };
 
 /**
- * The machines of CI are shared, so a test in real time may be stalled. `.ci/run` names what took a second try, and the
- * workflow `nightly` allows none.
+ * CI machines are shared, so real-time tests can stall. `.ci/run` lists the tests that needed a retry, and the
+ * `nightly` workflow disables retries.
  */
 const SECOND_TRIES_IN_REAL_TIME = process.env.CI && !process.env.HOLDFAST_NO_SECOND_TRY ? 1 : 0;
 
@@ -49,7 +49,7 @@ const quick: TestProjectInlineConfiguration = {
     include: WITH_TESTS.map((folder) => `${folder}/**/*.test.ts`),
     exclude: [
       "**/node_modules/**",
-      // Time that leaps would not wait for a process, nor for a client that has a clock of its own turned by hand.
+      // Virtual time wouldn't wait for a child process or for a client with a manually advanced clock.
       "**/*-process.test.ts",
       "test/web-locks/machines.test.ts",
       ...Object.values(SLOW_GROUPS).flatMap(({ files, quickToo }) => (quickToo ? [] : files)),
@@ -84,7 +84,7 @@ const slowGroups = Object.entries(SLOW_GROUPS).map(
   }),
 );
 
-/** Vitest starts no run for a deleted file, and ignores that file from then on, also when git brings it back. */
+/** Works around Vitest not rerunning when a file is deleted, then ignoring the file even if git restores it. */
 const deletedLua: Plugin = {
   name: "deleted-lua",
   configureServer({ watcher }) {
@@ -92,16 +92,16 @@ const deletedLua: Plugin = {
   },
 };
 
-/** Vitest looks for its configuration only in the folder where it starts, so each package with tests has a file that calls this. */
+/** Vitest only looks for a config in its starting directory, so each package with tests has one that calls this. */
 export function configFor(folder: string): ViteUserConfig {
   const elsewhere = folder === "." ? [] : WITH_TESTS.filter((other) => other !== folder);
   return {
     root: ROOT,
     plugins: [deletedLua],
-    // `prepare-group.ts` writes these before each run, which must not start the next one.
+    // `prepare-group.ts` writes these files before each run, and that must not trigger another run.
     server: { watch: { ignored: (path: string) => BUILT.test(relative(ROOT, path)) } },
     test: {
-      // No test imports a Lua file, so watch mode and `--changed` would not find its tests.
+      // No test imports Lua files, so watch mode and `--changed` would otherwise miss the affected tests.
       forceRerunTriggers: [...configDefaults.forceRerunTriggers, "**/*.lua"],
       sequence: { sequencer: LongestFirst },
       projects: [quick, ...slowGroups].map((project) =>

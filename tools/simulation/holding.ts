@@ -3,20 +3,19 @@ import { type Caller, sleep } from "./caller.ts";
 import { outcomeOf, unlessFaulty } from "./outcomes.ts";
 import type { Choice, Held } from "./primitives.ts";
 
-/** A lease that a caller has got. */
 export interface Holding {
   readonly op: Operation;
   readonly held: Held;
   readonly choice: Choice;
   readonly ttlMs: number;
-  /** About how long its work takes. */
+  /** Approximate duration of the caller's work. */
   readonly holdMs: number;
 }
 
-/** The error for a reader that cannot become the writer because of other readers. */
+/** Matches the error for an upgrade that's blocked by other readers. */
 const OTHERS = /other readers/;
 
-/** Works under a lease, and sometimes converts or extends it. */
+/** Simulates work under a lease, sometimes converting or extending it. */
 export async function hold(caller: Caller, holding: Holding): Promise<void> {
   const { client, habits, library, random, record } = caller;
   const { op, held, holdMs } = holding;
@@ -27,7 +26,7 @@ export async function hold(caller: Caller, holding: Holding): Promise<void> {
   await convert(caller, holding);
   if (held.extend && random.chance(0.02)) await nestElsewhere(caller, holding);
   if (!held.extend) return;
-  // A Worker that has computed must ask the server whether it still has the lease.
+  // After CPU-bound work, a Worker must ask the server whether it still holds the lease.
   const hasComputed = client.platform === "worker" && (await client.pause());
   if (!hasComputed && (!random.chance(0.2) || held.signal.aborted)) return;
 
@@ -39,17 +38,17 @@ export async function hold(caller: Caller, holding: Holding): Promise<void> {
   record.looked(op, held);
 }
 
-/** A lease says nothing about the same name in another namespace. */
+/** Checks that a lease doesn't grant the same lock name in another namespace. */
 async function nestElsewhere({ library, record }: Caller, { op, held }: Holding): Promise<void> {
   const nested = await library.nestElsewhere?.(held).catch(() => undefined);
   if (nested) record.report("views", `op ${op} got a lease in another namespace within its own`, [op]);
 }
 
 /**
- * Readers become the writer and writers become readers, some of them repeatedly. An impatient caller goes on while its
- * call is on its way. After each answer, the lease and the one nested in it must show no more than the server holds.
+ * Upgrades and downgrades a lease, sometimes repeatedly or without awaiting the call. After each response, the lease
+ * and its nested lease must not claim more than the server granted.
  *
- * @returns whether every call was answered.
+ * @returns whether every conversion succeeded.
  */
 export async function convert(caller: Caller, { op, held, choice, holdMs }: Holding): Promise<boolean> {
   const { random, record } = caller;
@@ -69,7 +68,7 @@ export async function convert(caller: Caller, { op, held, choice, holdMs }: Hold
     try {
       await convertTo?.(held, weight);
       answered++;
-      // The caller no longer waits for the answer to an earlier call.
+      // Only the latest call's result matters to the caller.
       if (number === asked) record.converted(op, held);
     } catch (error) {
       if (!OTHERS.test((error as Error).message)) outcomeOf(error);
@@ -91,7 +90,7 @@ export async function convert(caller: Caller, { op, held, choice, holdMs }: Hold
   return answered === asked;
 }
 
-/** The weight that a view of a lease claims to have. */
+/** The weight that a lease object claims to hold. */
 export function weightOf({ mode }: Held, { weight, capacity, convert }: Choice): number {
   if (!convert) return weight;
   return mode === "exclusive" ? capacity : 1;

@@ -1,6 +1,6 @@
 import type { StoredName } from "./stored-name.ts";
 
-/** When each key of a name expires, as PEXPIRETIME says. */
+/** The PEXPIRETIME of each of a lock's keys. */
 export interface Lifetimes {
   readonly record: number;
   readonly queue: number;
@@ -11,7 +11,7 @@ export interface Lifetimes {
 const NO_TTL = -1;
 const MISSING = -2;
 
-/** Returns what is wrong if a key does not outlive what depends on it. `now` is the server's time. */
+/** Describes the problem if a key expires before something that depends on it. `now` is server time. */
 export function checkLifetimes(name: StoredName, lifetimes: Lifetimes, now: number): string | undefined {
   const [endless] = Object.entries(lifetimes).find(([, expiry]) => expiry === NO_TTL) ?? [];
   if (endless) return `its key "${endless}" has no TTL`;
@@ -20,7 +20,7 @@ export function checkLifetimes(name: StoredName, lifetimes: Lifetimes, now: numb
 
   const needs: [key: keyof Lifetimes, until: number, dependent: string][] = [
     ["record", name.closedUntil, "its lock-delay"],
-    // Once the record is gone, the time alone must give a greater token.
+    // Once the record expires, the clock alone must produce a higher token.
     ["record", Math.floor(name.fence / 1000), "the time of its fencing token"],
   ];
   for (const { op, until, lockDelayMs } of name.holders)

@@ -6,9 +6,9 @@ import { SCENE_NAMES, type SceneName } from "./scenes.ts";
 export interface SimulateOptions {
   readonly seeds: number;
   readonly from: number;
-  /** What the runs are about. Default: each seed has a kind of lock. */
+  /** What to simulate. Default: a lock type chosen by the seed. */
   readonly primitive: Kind | undefined;
-  /** Default: each seed has its own. */
+  /** Default: chosen by the seed. */
   readonly scene: SceneName | undefined;
   readonly faults: readonly FaultKind[];
   readonly mutants: boolean;

@@ -27,7 +27,7 @@ it("a grant that the server could not store is not reported (mutex, seed 11)", a
   await time.advance(FULL_MS - 1);
   expect(told).toEqual(["refused"]);
 
-  // The clean-up finishes long before the lease would have expired.
+  // Cleanup finishes long before the lease would have expired.
   await time.advance(2000);
   expect(told).toHaveLength(2);
   expect(Number(told[1]?.slice("b has #".length))).toBeGreaterThan(lease.fence);

@@ -6,12 +6,12 @@ import { createLocks, type Lease, restStore } from "../../packages/sdk/core/inde
 const HOUR_MS = 3_600_000;
 const CALLERS = 5;
 const EVERY_MS = 20_000;
-/** Keys of an acquire that is not withdrawn stay much longer than this outage. */
+/** Without cancellation, an acquire's keys would far outlast the outage. */
 const TTL_MS = 3 * HOUR_MS;
 
 it("an hour without the store: few requests, reported losses, and all leases released within 5 s afterwards", async () => {
   const { time, addClient } = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
-  /** `deaf`: requests are executed, but their answers are lost. */
+  /** `deaf` executes requests but drops their responses. */
   let store: "there" | "deaf" | "away" = "there";
   let cleanUps: number[] = [];
   const locksOf = (name: string) => {
@@ -58,7 +58,7 @@ it("an hour without the store: few requests, reported losses, and all leases rel
   const seconds = new Map<number, number>();
   for (const at of cleanUps)
     seconds.set(Math.floor(at / 1000), (seconds.get(Math.floor(at / 1000)) ?? 0) + 1);
-  // About one a second. The pauses vary, so that two may fall into one second.
+  // About one per second, but jitter can put two in the same second.
   expect(Math.max(...seconds.values())).toBeLessThanOrEqual(2);
   expect(cleanUps.length).toBeLessThan(HOUR_MS / 1000);
   expect(cleanUps.length).toBeGreaterThan(HOUR_MS / 5000);
@@ -66,7 +66,7 @@ it("an hour without the store: few requests, reported losses, and all leases rel
   store = "there";
   cleanUps = [];
   await time.advance(5000);
-  // Each request has many.
+  // Each request cancels many attempts.
   expect(cleanUps.length).toBeLessThan(names.length / 20);
   const others = locksOf("b");
   const taken = Promise.all(names.slice(0, CALLERS).map((name) => others.tryAcquire(name)));

@@ -1,21 +1,21 @@
-/** The reason with which callers abort their calls. */
+/** The abort reason that callers use. */
 export const GIVEN_UP = "given up";
 
-/** The errors of a call that was on its way when its client was closed, or its lease released. */
+/** Matches errors from calls in flight when their client closed or their lease was released. */
 const ENDED = /\bclosed\b|\bwas released\b/;
 
-/** How a call has ended. Throws the errors that no fault explains. */
+/** Classifies a call's error. Rethrows errors that no injected fault explains. */
 export function outcomeOf(error: unknown): "failed" | "unknown" {
   const { code, message = "" } = error as { code?: string; message?: string };
   if (code === "timeout") return "failed";
-  // A server refuses writes while its memory is full.
+  // A server rejects writes (`refused`) when it's out of memory.
   if (code === "unavailable" || code === "lost" || code === "refused" || code === "unknown-outcome")
     return "unknown";
   if (message === GIVEN_UP || ENDED.test(message)) return "unknown";
   throw error;
 }
 
-/** The result of a call, or `undefined` after an error that a fault explains. */
+/** Resolves to `undefined` if an injected fault explains the call's error. */
 export function unlessFaulty<T>(call: Promise<T>): Promise<T | undefined> {
   return call.catch((error) => void outcomeOf(error));
 }

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { Worker } from "node:worker_threads";
 import type { RunOptions, RunResult } from "./run-seed.ts";
 
-/** The result of a run without its history. To see that, the run is repeated. */
+/** A run's result without its history. Rerun the seed to get the history. */
 export type Outcome = Omit<RunResult, "history">;
 
 export type Thread = ReturnType<typeof openThread>;
@@ -11,9 +11,9 @@ export type Thread = ReturnType<typeof openThread>;
 const LIMIT_MS = 120_000;
 
 /**
- * A thread that runs seeds, and is replaced if one of them hangs.
+ * Opens a worker thread that runs seeds. The thread is replaced if a seed hangs.
  *
- * @param mutant - The name of the code under test. Default: the sources.
+ * @param mutant - The mutant to test. Default: the unmodified source.
  */
 export function openThread(mutant?: string) {
   let worker: Worker | undefined;
@@ -42,7 +42,7 @@ export function openThread(mutant?: string) {
   };
 }
 
-/** Runs seeds in parallel, each on one core. Reports the outcomes as they arrive, in any order. */
+/** Runs seeds in parallel, one per core, and reports outcomes as they arrive. */
 export async function runAll(
   runs: readonly RunOptions[],
   jobs: number,

@@ -16,7 +16,7 @@ export type Held = Pick<Lease, "name" | "fence" | "signal" | "remainingMs" | "re
 
 export type Verb = "acquire" | "tryAcquire" | "request";
 
-/** One way to request a kind of lock. Each operation selects one at random. */
+/** One way to request a lock. Each operation picks one at random. */
 export interface Choice {
   readonly names: readonly string[];
   readonly capacity: number;
@@ -24,13 +24,13 @@ export interface Choice {
   acquire(options: AcquireOptions): Promise<Held>;
   tryAcquire?(options: TryAcquireOptions): Promise<Held | null>;
   request?(options: RequestOptions, fn: (held: Held) => Promise<void>): Promise<void>;
-  /** Changes the weight of the lease. Throws the lock's error if that is refused. */
+  /** Changes the lease's weight. Throws the lock's error if the change is rejected. */
   convert?(held: Held, weight: number): Promise<unknown>;
-  /** Takes the same again, within the lease. */
+  /** Reacquires the same lock within the lease. */
   nest?(held: Held): Promise<Held>;
-  /** What callers choose from. Default: all that it has. */
+  /** The methods that callers choose from. Default: all available. */
   readonly verbs?: readonly Verb[];
-  /** Always queues and waits without a timeout, whatever the options are. */
+  /** Always queues and waits without a timeout, regardless of the options. */
   readonly patient?: boolean;
 }
 
@@ -80,7 +80,7 @@ const semaphore: Primitive = (locks, { names, exclusive, permits }, random) => {
   };
 };
 
-/** Several names at once, which compete with requests for one of them. */
+/** Multi-lock acquires that compete with single-lock acquires. */
 const many: Primitive = (locks, habits, random) => {
   if (random.chance(0.4)) return mutex(locks, habits, random);
   const { names } = habits;
@@ -89,7 +89,7 @@ const many: Primitive = (locks, habits, random) => {
   return { names: several, capacity: 1, weight: 1, acquire: (options) => locks.acquireAll(several, options) };
 };
 
-/** In a scene with very many names, a call for half of them would be too large. */
+/** Falls back to a mutex in scenarios with so many locks that requesting half would make the call too large. */
 const update: Primitive = (locks, habits, random) =>
   (habits.names.length > MAX_CHANGED_NAMES ? mutex : many)(locks, habits, random);
 
@@ -125,11 +125,11 @@ function verbs({
   return { acquire, tryAcquire, request };
 }
 
-/** `updates.ts` turns the requests of the last one into calls of `locks.update` and `locks.transaction`. */
+/** `updates.ts` turns `update` requests into `locks.update` and `locks.transaction` calls. */
 export const PRIMITIVES = { mutex, rw, semaphore, many, election, update } as const;
 export type PrimitiveName = keyof typeof PRIMITIVES;
 export const PRIMITIVE_NAMES = Object.keys(PRIMITIVES) as PrimitiveName[];
 
-/** What a run can be about: a kind of lock, locks over several servers, or jobs. */
+/** What a run can simulate: a lock type, a quorum, or jobs. */
 export const KINDS = [...PRIMITIVE_NAMES, "quorum", "cron", "once"] as const;
 export type Kind = (typeof KINDS)[number];

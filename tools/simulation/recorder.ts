@@ -13,7 +13,7 @@ export type ClientRecorder = ReturnType<Recorder["client"]>;
 type WithoutTime<Event> = Event extends HistoryEvent ? Omit<Event, "at"> : never;
 
 /**
- * Records what the clients of a run do and learn, with the true time.
+ * Records what clients do and observe, timestamped with the true time.
  *
  * @param hear - Called with each event.
  */
@@ -25,7 +25,7 @@ export function createRecorder(nowMs: () => number, hear?: (event: HistoryEvent)
     hear?.(event);
   };
   const violations: Violation[] = [];
-  /** Records what is wrong, and is not in the history. */
+  /** Records a violation that the history doesn't show. */
   const report = (promise: string, text: string, ops: readonly Operation[] = []) =>
     void violations.push({ promise, at: nowMs(), ops, text });
   let granted = 0;
@@ -33,25 +33,25 @@ export function createRecorder(nowMs: () => number, hear?: (event: HistoryEvent)
 
   function client(name: string, machine: Machine) {
     const leases = new Map<string, { op: Operation; lease: Held }>();
-    /** The expiry of an operation's lease, as its holder last knew it. */
+    /** Each operation's lease expiration, as last known to its holder. */
     const known = new Map<Operation, number>();
     const keyOf = (lockName: string, fence: number) => `${lockName} ${fence}`;
-    /** The expiry according to the lease itself. No lease can know for how long its clock has been standing. */
+    /** The expiration according to the lease, corrected for clock lag, which a lease can't detect. */
     const untilOf = (lease: Held) => nowMs() + (lease.remainingMs() - machine.lagMs) / machine.rate;
     const describeLag = () => machine.lagMs > 0 && { clockLagMs: machine.lagMs / machine.rate };
     const handed = new Set<Operation>();
 
-    /** In the order of the requested names; empty for a lock without fencing tokens. */
+    /** Fencing tokens in request order. Empty if the lock has none. */
     const fencesOf = (op: Operation, lease: Held) => {
       const wanted = asked.get(op) ?? [];
-      // Only then, since `close()` spares a lease whose JSON was taken.
+      // Call `toJSON()` only for multiple locks, because `close()` doesn't release serialized leases.
       const json = wanted.length > 1 ? lease.toJSON?.() : undefined;
       const { names = wanted, fences = [lease.fence] } = json ?? {};
       return Number.isNaN(lease.fence) ? [] : wanted.map((one) => fences[names.indexOf(one)] ?? Number.NaN);
     };
 
     const recorder = {
-      /** Starts an operation. Its id is stored in the lease's metadata, which connects it to the server's state. */
+      /** Starts an operation. Its ID goes in the lease metadata, linking it to the server state. */
       invoked(wanted: Omit<Invoked, "type" | "at" | "op" | "client">): Operation {
         const op = `${name}-${++operations}`;
         asked.set(op, wanted.names);
@@ -77,40 +77,39 @@ export function createRecorder(nowMs: () => number, hear?: (event: HistoryEvent)
       },
       /** The SDK renewed a lease automatically. */
       renewed(lockName: string, fence: number): void {
-        // During a conversion, the lease already has a new fencing token before the call ends.
+        // During a conversion, the lease gets its new fencing token before the call returns.
         const held =
           leases.get(keyOf(lockName, fence)) ??
           [...leases.values()].find(({ lease }) => lease.name === lockName && lease.fence === fence);
         if (held) recorder.looked(held.op, held.lease);
       },
-      /** The holder read the remaining time of its lease. */
+      /** Records that the holder read its lease's remaining time. */
       looked(op: Operation, lease: Held): void {
         const until = untilOf(lease);
-        // A wall clock that was set forward shows less time. The holder is notified at the time that it knew before.
+        // A forward clock jump reduces the reported time, but the holder is still notified at the earlier known
+        // expiration.
         if (handed.has(op) || until <= nowMs() || until < (known.get(op) ?? 0)) return;
         known.set(op, until);
         write({ type: "extended", at: nowMs(), op, until });
       },
-      /** The holder read the remaining time of a view of its lease, which claims that weight. */
+      /** Records the remaining time and weight that a lease object reports to its holder. */
       observed(op: Operation, view: Held, weight: number): void {
         const until = untilOf(view);
         if (until > nowMs()) write({ type: "observed", at: nowMs(), op, weight, until });
       },
-      /** The holder no longer cares what becomes of its own copy of the lease. */
+      /** Records a handover, after which the holder ignores its own copy of the lease. */
       handed(op: Operation, to: string): void {
         handed.add(op);
         write({ type: "handed", at: nowMs(), op, to });
       },
-      /** The lease has another weight. */
       converted(op: Operation, lease: Held): void {
         write({ type: "converted", at: nowMs(), op, fences: fencesOf(op, lease) });
         leases.set(keyOf(lease.name, lease.fence), { op, lease });
       },
-      /** The holder starts to release. */
       releasing(op: Operation): void {
         write({ type: "releasing", at: nowMs(), op, ...describeLag() });
       },
-      /** Records anything else, which needs only the time. */
+      /** Timestamps and records any other event. */
       note: (event: WithoutTime<HistoryEvent>) => write({ ...event, at: nowMs() }),
       report,
     };

@@ -7,14 +7,13 @@ import type { Outcome } from "./pool.ts";
 import type { RunResult } from "./run-seed.ts";
 import { gravestOf, isOfSafety } from "./safety.ts";
 
-/** Totals over all runs of a command. */
 export interface Totals {
   runs: number;
   failed: number;
   cycles: number;
   simulatedMs: number;
   faults: Map<string, number>;
-  /** The answers of a quorum's nodes, or the results of jobs. */
+  /** Counts of quorum node responses or job results. */
   answers: Map<string, number>;
 }
 
@@ -35,7 +34,7 @@ export function add(totals: Totals, outcome: Outcome): void {
 export function summary(totals: Totals, tookMs: number): string {
   const { runs, failed, cycles, simulatedMs, faults, answers } = totals;
   const injected = [...faults.values()].reduce((sum, number) => sum + number, 0);
-  // CPU time of all threads, since elapsed time depends on other programs.
+  // Report CPU time across all threads, because elapsed time depends on machine load.
   const { user, system } = process.cpuUsage();
   const cpuMs = (user + system) / 1000;
   const each = `${Math.round(cpuMs / 1000)} s of CPU time, ${(cpuMs / Math.max(cycles, 1)).toFixed(2)} ms for each`;
@@ -55,30 +54,28 @@ function words(value: number): string {
   return value.toLocaleString("en");
 }
 
-/** Sorted by frequency. */
 function listed(sums: ReadonlyMap<string, number>): string {
   const sorted = [...sums].sort(([, a], [, b]) => b - a);
   return sorted.map(([name, number]) => `${name} ${words(number)}`).join(", ");
 }
 
-/** One line for a run whose findings are all of timing. */
+/** A one-line summary of a run with only timing violations. */
 export function timingNote({ seed, violations }: Outcome): string {
   const [first] = violations;
   const more = violations.length > 1 ? ` (and ${violations.length - 1} more)` : "";
   return `timing, seed ${seed}: ${first?.promise}: ${first?.text}${more}`;
 }
 
-/** How much of the history after a violation is shown. */
+/** How much history to show after a violation. */
 const AFTER_MS = 1000;
 const MAX_SHOWN = 5;
 const MAX_FAULTS = 30;
 
-/** The report of a failing run: the violation, the faults that it needs, and the events around it. */
+/** Formats a failed run: the violation, the faults that trigger it, and the surrounding events. */
 export function failure(result: RunResult, repeat: string): string {
   const { seed, primitive, scene, injected, history } = result;
   const violations = gravestOf(result.violations);
   const [first] = violations;
-  // Later events are irrelevant.
   const before = injected.filter(({ atMs }) => !first || atMs <= first.at);
   const lines = [`seed ${seed} (${primitive}${scene ? `, ${scene}` : ""}): ${violations.length} violations`];
   for (const { promise, at, text } of violations.slice(0, MAX_SHOWN))
@@ -94,7 +91,7 @@ export function failure(result: RunResult, repeat: string): string {
   return lines.join("\n");
 }
 
-/** All events of the operations in a violation, with the faults of their clients and of the server. */
+/** Formats the events of the operations in a violation, including faults on their clients and the server. */
 function story(history: readonly HistoryEvent[], { at, ops }: Pick<Violation, "at" | "ops">): string {
   const begins = history.filter((event) => event.type === "invoked" && ops.includes(event.op));
   const clients = new Set(begins.map((event) => (event.type === "invoked" ? event.client : "")));

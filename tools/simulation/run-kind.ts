@@ -7,7 +7,6 @@ import { type RunOptions, type RunResult, runSeed } from "./run-seed.ts";
 
 export const CODE: Code = { ...core, ...cron };
 
-/** Runs a seed of any kind. */
 export function runKind(code: Code, options: RunOptions): Promise<RunResult> {
   const { primitive } = options;
   if (primitive === "quorum") return runQuorumSeed(code, options);

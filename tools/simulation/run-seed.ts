@@ -29,7 +29,7 @@ export interface RunOptions {
   readonly scene?: SceneName;
   /** Default: all. */
   readonly faults?: readonly FaultKind[];
-  /** The ids of faults to leave out. */
+  /** IDs of faults to omit. */
   readonly without?: ReadonlySet<string>;
 }
 
@@ -37,33 +37,33 @@ export interface RunResult {
   readonly seed: number;
   readonly primitive: Kind;
   readonly scene?: SceneName;
-  /** Granted leases, or calls of a job's function. */
+  /** The number of leases granted or job executions. */
   readonly cycles: number;
   readonly simulatedMs: number;
   readonly events: number;
   readonly injected: readonly InjectedFault[];
-  /** The answers of a quorum's nodes, or the results of jobs, by kind. */
+  /** Counts of quorum node responses or job results, by type. */
   readonly answers?: Readonly<Record<string, number>>;
   readonly violations: readonly Violation[];
-  /** Equal for equal runs. */
+  /** Identical for identical runs. */
   readonly history: readonly HistoryEvent[];
 }
 
-/** The longest time until all waits end after the faults, behind abandoned holders that renew. */
+/** Maximum time for all waits to finish after the faults, even behind abandoned holders that keep renewing. */
 const SETTLE_MS = 1_000_000;
-/** After this, everything left on the server has expired. */
+/** Long enough for everything left on the server to expire. */
 const IDLE_MS = 600_000;
-/** Both take longer by this many usual TTLs, since leases are renewed and extended. */
+/** Both limits above grow by this many typical TTLs, because leases are renewed and extended. */
 const MAX_HOLD_TTLS = 10;
-/** How many ended attempts of a name the server remembers. */
+/** How many finished attempts the server tracks per lock. */
 const REMEMBERED = 16;
-/** How long the clean-up of failed calls, and noticing a free name, may take after the faults. */
+/** Time allowed after the faults to clean up failed calls and notice a free lock. */
 const AFTERMATH_MS = 20_000;
 const MAX_EVENTS = 300_000;
 
 export async function runSeed(sdk: Code, options: RunOptions): Promise<RunResult> {
-  // On a Worker, the SDK waits for the end of an aborted request with a real timer. The simulated network always reports
-  // that end, but on a busy machine the timer could fire first and change the run.
+  // On a Worker, the SDK uses a real timer to wait for an aborted request to finish. The simulated network always
+  // reports completion, but on a busy machine the timer could fire first and change the run.
   const { setTimeout } = sdk.systemClock;
   sdk.systemClock.setTimeout = () => undefined;
   try {
@@ -83,7 +83,7 @@ async function runSubject(subject: Subject, options: RunOptions): Promise<RunRes
     seed,
     faultsMs: scene.faultsMs,
     faults: faults.filter((kind) => !spared.includes(kind)),
-    // Faults that were selected all happen.
+    // If specific faults were selected, inject all of them.
     every: faults.length < FAULT_KINDS.length,
     ...(shards && { nodes: { count: shards, mendMs: 0, sameRate: true } }),
     ...(without && { without }),
@@ -104,7 +104,7 @@ async function runSubject(subject: Subject, options: RunOptions): Promise<RunRes
     settleMs: SETTLE_MS + longestMs,
     maxEvents: MAX_EVENTS,
   });
-  // Anyone who still waits now has waited for too long.
+  // Any caller that's still waiting has waited too long.
   if (atRest()) await until(IDLE_MS + longestMs);
   const keys = servers.flatMap((server) => server.command("KEYS", "*") as string[]);
   write({ type: "end", at: time.nowMs, keys: keys.filter((key) => !isValueKey(key)).length });
@@ -113,9 +113,9 @@ async function runSubject(subject: Subject, options: RunOptions): Promise<RunRes
     graceMs: AFTERMATH_MS,
     idleMs: AFTERMATH_MS,
     remembered: REMEMBERED,
-    // Clients that may send few requests poll rarely, and let their queue entries expire instead of cancelling them.
+    // Clients with a request limit poll rarely and let their queue entries expire instead of canceling them.
     ...(habits.sparing ? { placesEnd: subject.measures?.placesEnd ?? false } : subject.measures),
-    // A shard cannot count the subscribers of the others.
+    // A shard can't count other shards' subscribers.
     ...(shards && { skipsDead: false }),
   });
   return {
@@ -136,17 +136,17 @@ function drawKind({ seed, primitive: wanted, scene }: RunOptions) {
   const [drawn, drawnScene] = [random.pick(PRIMITIVE_NAMES), drawSceneName(random)];
   const primitive = PRIMITIVE_NAMES.find((name) => name === wanted) ?? drawn;
   const sceneName = scene ?? drawnScene;
-  // Candidates wait without a limit, so there would be no hour without requests.
+  // Candidates wait indefinitely, so there would never be an idle hour.
   if (primitive === "election" && sceneName === "idle") return { primitive: "mutex", sceneName } as const;
-  // Each call would ask for half of all names.
+  // Each call would request half of all the locks.
   if (primitive === "many" && sceneName === "bulk") return { primitive: "mutex", sceneName } as const;
   return { primitive, sceneName };
 }
 
-/** The fault of one shard concerns only its names. */
+/** A shard's fault affects only that shard's locks. */
 function inScene(fault: InjectedFault, { habits, shards }: Scene): Fault {
   const { kind, server } = fault;
-  // This one may cut a client off from further servers.
+  // `isolate-server` may also disconnect a client from other servers.
   if (!shards || server === undefined || kind === "isolate-server") return asHistory(fault);
   const names = habits.names.filter((name) => `redis-${shardOf(name, shards) + 1}` === server);
   return { ...asHistory(fault), names };

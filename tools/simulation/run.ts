@@ -8,10 +8,10 @@ import type { RunOptions } from "./run-seed.ts";
 import { gravestOf, isOfSafety } from "./safety.ts";
 import { shorten } from "./shorten.ts";
 
-// `npm run simulate`: the real scripts in a real Valkey and the real SDK, with a simulated clock and network that
-// depend only on a seed.
+// `npm run simulate` runs the real SDK and scripts on real Valkey, with a simulated clock and network that depend only
+// on a seed.
 
-/** How many failing seeds are analysed. Others are only counted. */
+/** How many failing seeds to analyze. The rest are only counted. */
 const MAX_EXPLAINED = 3;
 const SHORTENING_RUNS = 150;
 
@@ -45,7 +45,7 @@ async function simulate({ seeds, from, primitive, scene, faults, jobs }: Simulat
     }
   });
   failing.sort((a, b) => a.seed - b.seed);
-  // A single seed is run in order to understand it.
+  // A single seed is run for debugging, so explain timing violations too.
   const explained = seeds === 1 ? [...failing, ...late] : failing.slice(0, MAX_EXPLAINED);
   for (const run of explained) process.stdout.write(`${await explain(run)}\n\n`);
   if (failing.length > 0)

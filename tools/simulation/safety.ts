@@ -1,10 +1,10 @@
 import type { Violation } from "../../packages/dev/testing/history/index.ts";
 
 /**
- * The checks of how soon something happens. Their limits depend on which faults a run had and on how long each is felt,
- * which can only be estimated. So they raise false alarms, and their findings are reported without failing a run.
+ * Timing checks. Their limits depend on a run's faults and how long the effects last, which can only be estimated. This
+ * causes false positives, so violations are reported but don't fail the run.
  *
- * Every other check is one of safety, and decides.
+ * All other checks are safety checks, which do fail the run.
  */
 const OF_TIMING: ReadonlySet<string> = new Set([
   "availability",
@@ -27,7 +27,7 @@ export function isOfSafety({ promise }: Violation): boolean {
   return !OF_TIMING.has(promise);
 }
 
-/** The violations of safety, or if there are none, those of timing. */
+/** Returns the safety violations, or the timing violations if there are none. */
 export function gravestOf(violations: readonly Violation[]): readonly Violation[] {
   return violations.some(isOfSafety) ? violations.filter(isOfSafety) : violations;
 }

@@ -1,7 +1,7 @@
 import type { FaultKind, Random } from "../../packages/dev/testing/simulation/index.ts";
 import type { AcquireOptions } from "../../packages/sdk/core/index.ts";
 
-/** What the callers of a run do. Each run has its own habits, so that different loads and durations occur. */
+/** Caller behavior. Load and durations vary by run. */
 export interface Habits {
   readonly names: readonly string[];
   readonly ttlMs: number;
@@ -10,35 +10,33 @@ export interface Habits {
   /** The values that callers choose from. */
   readonly waitsMs: readonly number[];
   readonly lockDelaysMs: readonly number[];
-  /** The size of a semaphore. */
   readonly permits: number;
-  /** The probability that a caller asks for all of a semaphore or a read/write lock. */
+  /** The probability of requesting a semaphore's or read/write lock's full capacity. */
   readonly exclusive: number;
   /** The probability that a caller never releases its lease. */
   readonly forgets: number;
   /** The probability that a caller hands its lease to another client. Clients are closed about half as often. */
   readonly handsOver: number;
-  /** The size of a value that callers write through a guard under each lease. Default: they write none. */
+  /** The size of the value written through a guard under each lease. Default: no writes. */
   readonly writesBytes?: number;
-  /** Whether some waits may send only a few requests. */
+  /** Whether some waits set a low `maxRequests`. */
   readonly sparing: boolean;
-  /** Whether clients near the server sometimes take a name again and again without a pause, past those who wait. */
+  /** Whether clients near the server sometimes reacquire a lock in a tight loop, ahead of waiters. */
   readonly hasty: boolean;
-  /** Callers begin operations only in the first `forMs` of each `everyMs`. Default: always. */
+  /** Callers start operations only during the first `forMs` of every `everyMs`. Default: always. */
   readonly shifts?: { readonly forMs: number; readonly everyMs: number };
 }
 
-/** The circumstances of a run. */
 export interface Scene {
   readonly habits: Habits;
-  /** The number of callers of each client. */
+  /** The number of callers per client. */
   readonly callers: readonly number[];
   readonly faultsMs: number;
   /** Whether clients are Workers and Lambdas. Default false. */
   readonly serverless?: boolean;
-  /** The number of servers among which the names are divided. Default: there is one. */
+  /** The number of servers that locks are spread across. Default: 1. */
   readonly shards?: number;
-  /** Faults that do not happen. */
+  /** Faults to exclude. */
   readonly spared?: readonly FaultKind[];
 }
 
@@ -58,10 +56,13 @@ export const USUAL_HABITS = {
   hasty: false,
 } as const satisfies Partial<Habits>;
 
-/** A token may come from another shard's clock. A shard that forgets it cannot know how far ahead that was. */
+/**
+ * Excludes data loss and clock jumps. A token may come from another shard's clock, and a shard that loses it can't know
+ * how far ahead that clock was.
+ */
 const SHARDED = { shards: 3, spared: ["lose-data", "failover", "step-server-clock"] } as const;
 
-/** A few clients with a few callers each, and leases of seconds. */
+/** A few clients with a few callers each, and leases that last seconds. */
 function busy(random: Random): Scene {
   const ttlMs = Math.ceil(random.magnitude(200, MAX_TTL_MS));
   const habits = {
@@ -76,7 +77,7 @@ function busy(random: Random): Scene {
   return { habits, callers: drawCallers(random, 6, 3), faultsMs: 40_000 };
 }
 
-/** One client has most callers: locks have more holders than their record has room for, and many die together. */
+/** Most callers share one client, so many die together. Locks have more holders than fit in their record. */
 function crowd(random: Random): Scene {
   const ttlMs = Math.ceil(random.magnitude(2000, 10_000));
   const habits = {
@@ -93,7 +94,7 @@ function crowd(random: Random): Scene {
   return { habits, callers: [random.whole(15, 40), ...drawCallers(random, 3, 1)], faultsMs: 25_000 };
 }
 
-/** Leases, waits and lock-delays that outlast the usual lifetime of a key, and hours in which nobody calls. */
+/** Leases, waits, and lock-delays that outlast a key's usual TTL, with idle hours in between. */
 function idle(random: Random): Scene {
   const ttlMs = Math.ceil(random.magnitude(20_000, HOUR_MS));
   const shifts = { forMs: 4 * MINUTE_MS, everyMs: 3 * HOUR_MS };
@@ -114,7 +115,7 @@ function idle(random: Random): Scene {
   return { habits, callers, faultsMs: 2 * shifts.everyMs + shifts.forMs };
 }
 
-/** The names are on three servers, whose clocks are up to a minute apart and which fail one at a time. */
+/** Locks are spread across three servers that fail one at a time and have up to a minute of clock skew. */
 function shards(random: Random): Scene {
   const ttlMs = Math.ceil(random.magnitude(500, 15_000));
   const habits = {
@@ -142,7 +143,7 @@ function serverless(random: Random): Scene {
   return { habits, callers: Array(random.whole(3, 6)).fill(1), faultsMs: 60_000, serverless: true };
 }
 
-/** One client holds and renews a hundred leases at once, so that its calls share requests and scripts. */
+/** One client holds and renews a hundred leases concurrently, so its calls share requests and scripts. */
 function bulk(random: Random): Scene {
   const ttlMs = Math.ceil(random.magnitude(4000, 12_000));
   const habits = {
@@ -169,7 +170,7 @@ export const SCENE_NAMES = Object.keys(SCENES) as SceneName[];
 
 export function drawSceneName(random: Random): SceneName {
   const others = SCENE_NAMES.filter((name) => name !== "bulk");
-  // Such a run takes longest, and has little contention.
+  // Bulk runs are the slowest and have little contention.
   return random.chance(0.05) ? "bulk" : random.pick([...others, "busy", "busy"]);
 }
 
@@ -177,12 +178,11 @@ export function drawNames(random: Random, counts: readonly number[]): string[] {
   return Array.from({ length: random.pick(counts) }, (_, i) => `n${i + 1}`);
 }
 
-/** At least two clients. */
 export function drawCallers(random: Random, maxClients: number, maxCallers: number): number[] {
   return Array.from({ length: random.whole(2, maxClients) }, () => random.whole(1, maxCallers));
 }
 
-/** The options of a call, without its signal. */
+/** Generates random call options, excluding `signal`. */
 export function drawOptions(habits: Habits, random: Random): AcquireOptions & { readonly ttlMs: number } {
   const lockDelayMs = random.pick(habits.lockDelaysMs);
   return {

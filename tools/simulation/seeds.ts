@@ -5,19 +5,19 @@ import { CODE, runKind } from "./run-kind.ts";
 import type { RunResult } from "./run-seed.ts";
 import { isOfSafety } from "./safety.ts";
 
-/** Seeds per test. Small groups make it easier to find the failing one. */
+/** Seeds per test. Small batches make failures easier to locate. */
 const BATCH = 20;
-/** A false alarm of timing is rare. Findings in more runs of a batch than this show that the code has become slower. */
+/** Timing false positives are rare, so exceeding this count in a batch means the code got slower. */
 const MAX_RUNS_WITH_TIMING_FINDINGS = 1;
 
 export const told = ({ violations }: Pick<RunResult, "violations">): string[] =>
   violations.map(({ promise, text }) => `${promise}: ${text}`);
 
 /**
- * Each test file runs a part of the seeds, so that two can run in parallel.
+ * Each test file runs a subset of the seeds so two can run in parallel.
  *
- * @param primitive - Default: each seed has a kind of lock.
- * @param answers - What must have occurred more than ten times.
+ * @param primitive - Default: a lock type chosen by the seed.
+ * @param answers - Results that must occur more than ten times per batch.
  */
 export function describeSeeds(
   first: number,

@@ -11,7 +11,7 @@ import { readName, readWaiter, type StoredName } from "./stored-name.ts";
 /** Upstash stops a script that takes too long. */
 const MAX_NAMES_IN_A_SCRIPT = 50;
 
-/** The commands that read the whole state of a name. */
+/** The commands that read a lock's full state. */
 function readingsOf(key: string): string[][] {
   return [
     ["GET", key],
@@ -23,8 +23,8 @@ function readingsOf(key: string): string[][] {
 const READINGS = readingsOf("").length;
 
 /**
- * After every script, records the server's state of each name and the attempts that were cancelled, and reports keys
- * that expire too soon.
+ * After every script, records each lock's server state and any canceled attempts, and reports keys that expire too
+ * soon.
  */
 export function watchServer(
   { time, onFault }: Simulation,
@@ -34,11 +34,11 @@ export function watchServer(
 ): void {
   const prefix = `${namespace}:{`;
   const nameOf = (key: string) => key.slice(prefix.length, -1);
-  /** The contents of each name's keys, as last seen. */
+  /** The last seen contents of each lock's keys. */
   const last = new Map<string, string>();
   const reported = new Set<string>();
 
-  /** `replies`: those to `readingsOf(key)`. `args` and `byDuplicate` describe the script that ran before. */
+  /** `replies` are the results of `readingsOf(key)`. `args` and `byDuplicate` describe the script that just ran. */
   function look(
     key: string,
     replies: readonly ServerReply[],
@@ -68,14 +68,14 @@ export function watchServer(
     });
   }
 
-  /** Only the script that cancels has three arguments for each name, of which the last is a queue entry. */
+  /** Only the cancel script takes three arguments per lock, the last being a queue entry. */
   function noteCancellations(keys: readonly string[], args: readonly string[]): void {
     if (args.length !== 3 * keys.length) return;
     for (const [i, key] of keys.entries()) {
       const [kind, , entry = ""] = args.slice(3 * i);
-      // Without a kind, it ends only a lease, and the entry does not say whose.
+      // Without a kind, the script only releases a lease, and the entry doesn't identify the operation.
       if (kind === "" || !entry.includes(" ")) continue;
-      // A client that asked for several names and then waited for one has two queue entries there. Each is cancelled
+      // A client that requested multiple locks and then waited for one has two entries in that queue. Each is canceled
       // separately.
       const contents = last.get(key) ?? "";
       if (contents.includes(entry.split(" ", 5).join(" ")) && !contents.includes(entry)) continue;
@@ -83,7 +83,7 @@ export function watchServer(
     }
   }
 
-  /** The records among a script's keys. */
+  /** Returns the lock records among a script's keys. */
   const recordsOf = ([, , count = "0", ...rest]: readonly string[]) =>
     rest.slice(0, Number(count)).filter((key) => key.startsWith(prefix) && key.endsWith("}"));
 
@@ -110,7 +110,7 @@ export function watchServer(
   });
 }
 
-/** Converts the server's times to the true time. */
+/** Converts server timestamps to true time. */
 function asState(name: string, stored: StoredName, at: number, serverNow: number): ServerState {
   const { capacity, holders, queue, aside, closedUntil } = stored;
   const toTrue = at - serverNow;

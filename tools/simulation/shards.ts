@@ -1,11 +1,11 @@
 import type { Store } from "../../packages/sdk/core/index.ts";
 
-/** The index of the server that has a name ("n7"), or one of its keys. */
+/** Returns the shard index for a lock name ("n7") or one of its keys. */
 export function shardOf(nameOrKey: string, shards: number): number {
   return Number(/n(\d+)(?:\}|$)/.exec(nameOrKey)?.[1]) % shards;
 }
 
-/** One store over several servers, like a Redis Cluster: each has some of the names, and messages come from all. */
+/** Spreads locks across multiple servers, like Redis Cluster, and receives messages from all of them. */
 export function sharded(stores: readonly Store[]): Store {
   const slotOf = (key: string) => shardOf(key, stores.length);
   return {

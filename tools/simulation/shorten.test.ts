@@ -36,7 +36,7 @@ describe("shorten", () => {
   it("respects the limit of runs, and returns a failing run", async () => {
     const { rerun, runs } = failsWith(tenth, twentyThird);
     const { injected, violations } = await shorten({ seed: 1 }, "exclusion", rerun, 5);
-    // In addition to the given ones: the first, the shortened and the last run.
+    // The final confirmation run doesn't count toward the limit.
     expect(runs()).toBeLessThanOrEqual(7);
     expect(injected.length).toBeLessThan(FAULTS.length);
     expect(violations).toHaveLength(1);

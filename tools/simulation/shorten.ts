@@ -7,8 +7,8 @@ function firstOf({ violations }: RunResult, promise: string): Violation | undefi
 }
 
 /**
- * Finds the same failure with as few faults as possible. It first removes the faults after the violation, then whole
- * kinds and clients, then smaller groups, within a limit of runs.
+ * Reproduces a failure with as few faults as possible, within a run budget. Removes faults after the violation first,
+ * then entire fault types and clients, then smaller groups.
  */
 export async function shorten(
   run: RunOptions,
@@ -22,7 +22,7 @@ export async function shorten(
   let runs = 1;
   const matter = () => best.injected.filter(({ id }) => !without.has(id));
 
-  /** Later faults do not change the run before the violation. */
+  /** Drops faults after the violation, since they can't have caused it. */
   function cut(): void {
     const at = firstOf(best, promise)?.at ?? Number.POSITIVE_INFINITY;
     for (const { id, atMs } of best.injected) if (atMs > at) without.add(id);
@@ -53,10 +53,10 @@ export async function shorten(
 }
 
 /**
- * Leaves out as many faults as possible while the run still fails: delta debugging (Zeller and Hildebrandt 2002) on
- * the faults of a failing run, within a limit of runs.
+ * Omits as many faults as possible while the run still fails, using delta debugging (Zeller and Hildebrandt 2002)
+ * within a run budget.
  *
- * @returns the ids of the omitted faults.
+ * @returns the IDs of the omitted faults.
  */
 async function shrink(
   injected: readonly InjectedFault[],

@@ -48,7 +48,7 @@ describe("a seed", () => {
       expect(told(run)).toEqual([]);
       expect(run.injected).toEqual([]);
       expect(run.cycles).toBeGreaterThan(20);
-      // The same history as a client without access to the server would record it.
+      // The history as recorded by a client that can't inspect the server.
       const seen = run.history.filter(({ type }) => type !== "server");
       expect(checkHistory(seen)).toEqual([]);
       expect(linearizable(seen)).toMatchObject({ verdict: "linearizable" });

@@ -1,21 +1,21 @@
 import type { ServerHolder, ServerWaiter } from "../../packages/dev/testing/history/index.ts";
 
-// How the scripts store a name, read without their help.
+// Parses a lock's stored state independently of the Lua scripts.
 
 const RECORD =
   /^(\S+) (\d+) (\d+) (\d+) (\d+) (\d+) (\S+) (\S+) (\d+) (\S+) (?:\S+ ){2}\d+ (\d+) \d+ (\d+) (\d+) (.+)$/;
 const UNUSED = "unused 1 0 0 0 0 - - 0 - - - 0 0 0 0 0 -";
 
-/** The keys of a name, as the server has them. */
+/** The raw contents of a lock's keys. */
 export interface StoredKeys {
   readonly record: string | undefined;
-  /** Attempts and their values, in turn. */
+  /** Alternating attempts and values. */
   readonly holders: readonly string[];
-  /** Entries and their tickets, in turn. */
+  /** Alternating entries and tickets. */
   readonly queue: readonly string[];
 }
 
-/** What the keys mean. Times are the server's. */
+/** A lock's parsed state. Timestamps use the server's clock. */
 export interface StoredName {
   readonly capacity: number;
   readonly fence: number;
@@ -23,7 +23,7 @@ export interface StoredName {
   readonly holders: readonly (ServerHolder & { readonly lockDelayMs: number })[];
   readonly queue: readonly ServerWaiter[];
   readonly aside: readonly ServerWaiter[];
-  /** Whether the record counts on holders, or on waiters, that are in keys of their own. */
+  /** Whether the record refers to holders or waiters stored in separate keys. */
   readonly countsOn: { readonly holders: boolean; readonly queue: boolean };
 }
 
@@ -48,7 +48,7 @@ export function readName({ record, holders, queue }: StoredKeys): StoredName {
 
 type Fields = ReturnType<typeof readRecord>;
 
-/** Ignores the additions after a tab. */
+/** Ignores extension fields after a tab. */
 function readRecord(record: string) {
   const match = RECORD.exec(record.replace(/\t.*/, ""));
   if (!match) throw new Error(`unknown record format: ${record}`);
@@ -65,7 +65,7 @@ function holderOfMutex({ attempt, expiry, fence, delay, metadata }: Fields) {
   return readHolder([attempt, expiry, String(fence), "-", "1", "exclusive", delay, metadata]);
 }
 
-/** The field `metadata` of a kind with several holders. */
+/** Parses the `metadata` field of a lock type that allows multiple holders. */
 function readShared(text: string) {
   const [header = "", ...holders] = text.split("\u001f");
   const [, , closed, , added = 0, , ...hidden] = header.split(",");
@@ -83,8 +83,8 @@ function readHolder([attempt = "", until, fence, , weight, , delay, metadata]: r
 }
 
 /**
- * Tickets up to the first waiter's are left over, and negative ones were skipped. Those after the record's last one were
- * written by a stopped script.
+ * Tickets up to the first waiter's are stale, and negative tickets mark skipped waiters. Tickets above `lastTicket`
+ * were written by an interrupted script.
  */
 function readQueue({ attempt, expiry, head, waiting, lastTicket }: Fields, entries: readonly Pair[]) {
   const aside = entries.filter(([, ticket]) => Number(ticket) < 0).map(([entry]) => readWaiter(entry));
@@ -93,7 +93,7 @@ function readQueue({ attempt, expiry, head, waiting, lastTicket }: Fields, entri
   const behind = entries.filter(
     ([, its]) => waiting > 0 && Number(its) > Number(ticket) && Math.floor(Number(its)) <= lastTicket,
   );
-  // A time without a holder is that of a roll call: the first waiter is granted nothing until it asks.
+  // An expiration without a holder indicates a liveness check: the first waiter isn't granted the lock until it polls.
   const polls = attempt === "-" && Number(expiry) > 0;
   const front = { ...readWaiter(first), ...(polls && { polls }) };
   return { queue: [front, ...behind.map(([entry]) => readWaiter(entry))], aside };
@@ -105,7 +105,7 @@ export function readWaiter(entry: string): ServerWaiter {
   return { op: operationOf(parts[10]), attempt: parts[0] ?? "" };
 }
 
-/** Callers put the id of their operation into the metadata. */
+/** Callers store their operation ID in the metadata. */
 function operationOf(metadata: string | undefined): string {
   return metadata === undefined || metadata === "-" ? "?" : String(JSON.parse(metadata));
 }

@@ -5,12 +5,12 @@ import type { Choice, Held, PrimitiveName } from "./primitives.ts";
 import type { ClientRecorder, Recorder } from "./recorder.ts";
 import type { Habits } from "./scenes.ts";
 
-/** The lock that a run tests. */
+/** The lock implementation under test. */
 export interface Subject {
-  /** Settings of its checks, beside those of every lock. */
+  /** Additional checker options for this implementation. */
   readonly measures?: CheckOptions;
   connect(joining: Joining): Library;
-  /** Records the server's state of each name after every change, and reports what is wrong with its keys. */
+  /** Records each lock's server state after every change and reports problems with its keys. */
   watch(simulation: Simulation, recorder: Recorder): void;
 }
 
@@ -22,15 +22,15 @@ export interface Joining {
   readonly record: ClientRecorder;
 }
 
-/** The lock library of one client. */
+/** One client's lock library. */
 export interface Library {
   /** Selects a caller's next request at random. */
   choose(habits: Habits, random: Random): Choice;
   adopt?(json: LeaseJSON, options: AdoptOptions): Lease;
-  /** Asks for the lease's name in another namespace, within that lease. */
+  /** Requests the same lock name in another namespace, nested within the lease. */
   nestElsewhere?(held: Held): Promise<Lease>;
   /** Writes a value through a guard. */
   write?(held: Held, value: string): Promise<unknown>;
-  /** Closes the client, and continues with a new one. */
+  /** Replaces the client with a new one after closing it. */
   restart?(): Promise<void>;
 }

@@ -7,15 +7,15 @@ import { shardOf } from "./shards.ts";
 
 const PREFIX = "value-";
 
-/** Faults that neither stop a script before its receipt, nor delay a repetition until the receipt has expired. */
+/** Faults that can't stop a script before it writes its receipt, or delay a retry until the receipt expires. */
 const KEEP_RECEIPTS: readonly string[] = ["lose-request", "lose-reply", "repeat"];
 
-/** The values of `locks.update` and `locks.transaction` have no TTL, and are no leak. */
+/** Values from `locks.update` and `locks.transaction` have no TTL but aren't leaks. */
 export function isValueKey(key: string): boolean {
   return key.startsWith(PREFIX);
 }
 
-/** Changes the value of each name under its lock, and runs `hold` between the read and the write. */
+/** Updates each lock's value while holding the lock, running `hold` between the read and the write. */
 type Change = (
   locks: Locks,
   names: readonly string[],
@@ -23,7 +23,7 @@ type Change = (
   hold: (lease: Lease) => unknown,
 ) => Promise<unknown>;
 
-/** An entry is "<its operation> <the operation whose entry it read>". A value is one or several, joined by "|". */
+/** An entry is "<writing operation> <operation whose entry it read>". A value is one or more entries joined by "|". */
 function entry({ metadata: op }: RequestOptions, read: Reply | undefined): string {
   return `${op} ${writerOf(read)}`;
 }
@@ -38,7 +38,7 @@ const byUpdate: Change = (locks, [name = ""], options, hold) =>
     { ...options, lock: name },
   );
 
-/** It appends, so a write that runs twice shows. */
+/** Appends, so duplicate writes are visible. */
 const byTransaction: Change = (locks, names, options, hold) =>
   locks.transaction(
     names,
@@ -51,13 +51,13 @@ const byTransaction: Change = (locks, names, options, hold) =>
   );
 
 /**
- * Callers of `locks.update` and `locks.transaction`, and their judge. A write must happen at most once and follow what was
- * read, and its caller must be told the truth.
+ * Creates callers and a checker for `locks.update` and `locks.transaction`. Each write must happen at most once,
+ * replace the value that was read, and be reported accurately to its caller.
  */
 export function createUpdates() {
   /** The keys that each operation has written. */
   const written = new Map<Operation, Set<string>>();
-  /** Operations that were told that they had not written. */
+  /** Operations that were told their write didn't happen. */
   const denied = new Set<Operation>();
   let report: Recorder["report"] = () => {};
   let hasAllReceipts = true;
@@ -75,7 +75,7 @@ export function createUpdates() {
 
   function noteFailure(op: Operation, error: unknown): void {
     const { code, cause } = error as { code?: string; cause?: unknown };
-    // An unknown outcome without a cause was the database's answer, which should have been the receipt.
+    // An `unknown-outcome` without a cause came from the database, which should have returned the receipt instead.
     if (code === "unknown-outcome" && (cause !== undefined || !hasAllReceipts)) return;
     if (code === "unknown-outcome" && !written.has(op)) return;
     if (written.has(op)) report("updates", `op ${op} has written, and was told: ${error}`, [op]);
@@ -83,7 +83,7 @@ export function createUpdates() {
   }
 
   return {
-    /** Makes `request` of a mutex an update of its value. A set of names gets a transaction, if one shard has them all. */
+    /** Turns a mutex's `request` into an update. Multiple locks use a transaction if they're on the same shard. */
     choose(locks: Locks, choice: Choice, shards: number): Choice {
       const { names } = choice;
       if (new Set(names.map((name) => shardOf(name, shards))).size > 1) return choice;
@@ -105,7 +105,7 @@ export function createUpdates() {
     watch({ servers, onFault }: Simulation, recorder: Recorder): void {
       const values = new Map<string, string>();
       report = recorder.report;
-      // A server that loses data may lose writes, and the lock that protected them.
+      // Data loss can drop both writes and the lock that protected them.
       onFault(({ kind }) => {
         if (kind === "lose-data" || kind === "failover") report = () => {};
         if (!KEEP_RECEIPTS.includes(kind)) hasAllReceipts = false;

@@ -14,11 +14,11 @@ const USUAL_VERBS: readonly Verb[] = ["acquire", "acquire", "acquire", "request"
 const DEFAULT_CLAIM_MS = 2000;
 const DAY_MS = 86_400_000;
 
-/** One caller: acquires, holds, and ends its lease in one of the ways in which programs do. */
+/** Runs one caller, which acquires, holds, and ends leases the way real apps do. */
 export async function work(caller: Caller): Promise<void> {
   const { client, habits, library, random, done } = caller;
   while (!done()) {
-    // After computing or a freeze, the next call begins at once.
+    // After CPU-bound work or a freeze, start the next call immediately.
     if (!(await client.pause())) await sleep(caller, random.between(0, 2 * habits.pauseMs));
     await sleepUntilShift(caller);
     const choice = library.choose(habits, random);
@@ -74,7 +74,6 @@ async function operation(
         await hold(caller, begin(held));
         record.releasing(op);
       });
-      // The result of this release is not known.
       return record.note({ type: "released", op, outcome: "unknown" });
     }
     const held = verb === "acquire" ? await choice.acquire(options) : await tryAcquire(choice, options);
@@ -85,7 +84,7 @@ async function operation(
     const { code, reason, lock = "" } = error as HoldfastError;
     if (code !== undefined && code !== "invalid-argument" && !asked.names.includes(lock))
       record.report("errors", `the error of op ${op} does not name its lock: ${error}`, [op]);
-    // No request here is wrong, so each refusal is at a limit of the database.
+    // All requests here are valid, so a `refused` error must come from a database limit.
     if (code === "refused" && reason === undefined)
       record.report("errors", `the refusal of op ${op} has no reason: ${error}`, [op]);
   }
@@ -96,13 +95,13 @@ async function tryAcquire(choice: Choice, options: AcquireOptions): Promise<Held
   return (await choice.tryAcquire?.(rest)) ?? null;
 }
 
-/** Holds a lease, and then releases it, hands it over, or forgets it. */
+/** Holds a lease, then releases it, hands it over, or abandons it. */
 async function use(caller: Caller, holding: Holding, renew: AcquireOptions["renew"]): Promise<void> {
   const { habits, library, random } = caller;
   if (library.adopt && holding.held.toJSON && random.chance(habits.handsOver))
     return handOver(caller, holding, Boolean(renew));
   await hold(caller, holding);
-  // Programs crash, return early, and forget. What renews itself without a limit would be held for a day.
+  // Apps crash, return early, or forget to release. Never abandon a `renew: true` lease, which would last a day.
   const forgets = renew !== true && random.chance(renew ? Math.max(habits.forgets, 0.15) : habits.forgets);
   if (!forgets) await release(caller, holding);
 }

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 
-/** A Markdown table with aligned columns: the first holds text, the others numbers. */
+/** Formats an aligned Markdown table with one text column followed by numeric columns. */
 export function markdownTable(head: readonly string[], body: readonly (readonly string[])[]): string {
   const column = (i: number) => [head[i] ?? "", ...body.map((cells) => cells[i] ?? "")];
   const widths = head.map((_, i) => Math.max(3, ...column(i).map((text) => text.length)));
@@ -11,14 +11,16 @@ export function markdownTable(head: readonly string[], body: readonly (readonly 
   return [line(head), `|${rule.join("|")}|`, ...body.map(line)].join("\n");
 }
 
-/** Replaces the text between `<!-- bench: NAME -->` and `<!-- /bench -->`. Names without new results stay as they are. */
+/**
+ * Replaces the text between `<!-- bench: NAME -->` and `<!-- /bench -->`. Sections without new results are unchanged.
+ */
 export function withResults(page: string, results: Readonly<Record<string, string>>): string {
   return page.replace(/(<!-- bench: ([\w-]+) -->\n)[\s\S]*?(<!-- \/bench -->)/g, (all, begin, name, end) =>
     Object.hasOwn(results, name) ? `${begin}\n${results[name]}\n\n${end}` : all,
   );
 }
 
-/** The code blocks of one language in a document, so that tests run what it shows. Throws if there is none. */
+/** Returns a document's code blocks in `language` so tests can run them. Throws if there are none. */
 export function documented(document: string, language: string): string[] {
   const markdown = readFileSync(new URL(`../../docs/${document}`, import.meta.url), "utf8");
   const blocks = [...markdown.matchAll(/^```(\w+)\n(.*?)^```$/gms)];

@@ -1,19 +1,19 @@
 import type { Store } from "../../packages/sdk/core/index.ts";
 
-// A client cannot see its bill, since a script is billed for each command that it calls. So every request is counted
-// in advance, at more than it costs. `verify.test.ts` compares this count with the gateway's meter.
+// Scripts are billed per command they call, so a client can't see its bill. Instead, each request is counted in advance
+// using an overestimate. `verify.test.ts` compares this count with the gateway's meter.
 
-/** The most billed commands of `npm run verify`: a twentieth of a month of Upstash's free plan. */
+/** Maximum billed commands for `npm run verify`: 5% of Upstash's free monthly quota. */
 export const MAX_COMMANDS = 25_000;
-/** Set aside for `holdfast doctor`, which uses about 300, and for the clean-up's search, which uses at most 200. */
+/** Reserved for `holdfast doctor` (about 300) and the cleanup scan (at most 200). */
 export const RESERVED_COMMANDS = 1000;
-/** What one try of a script counts as, with sending its source and deleting its keys. */
+/** Estimated cost per script attempt, including sending its source and deleting its keys. */
 const PER_SCRIPT = 15;
-/** What subscribing and unsubscribing count as. */
+/** Estimated cost of subscribing and unsubscribing. */
 const PER_SUBSCRIPTION = 2;
 
 export interface Budget {
-  /** Returns the same store, which sends nothing once the budget is spent. */
+  /** Wraps a store so it sends nothing once the budget is spent. */
   limit(store: Store): Store;
   isSpent(): boolean;
 }
@@ -38,7 +38,7 @@ export function createBudget(commands: number, onKeys: (keys: readonly string[])
       onKeys(keys);
       return store.run(script, keys, args, {
         ...options,
-        // Ends the retries of a call that is under way.
+        // Stops retries for in-flight calls.
         signal: AbortSignal.any([spent.signal, ...(options.signal ? [options.signal] : [])]),
         onRetry(retry) {
           spend(PER_SCRIPT);

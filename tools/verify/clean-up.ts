@@ -1,18 +1,18 @@
 import { type Database, readResult } from "../../packages/cli/doctor/database.ts";
 
-/** How many deletions are under way at a time. */
+/** Maximum concurrent deletions. */
 const AT_ONCE = 20;
-/** The most pages of 1,000 keys that the search for further keys reads. */
+/** Maximum 1,000-key pages to scan for additional keys. */
 const MAX_PAGES = 200;
 
 /**
- * Deletes what the contract has written. Returns whether that is certainly all.
+ * Deletes the keys that the contract tests wrote. Returns true only if it's certain that none remain.
  *
- * @param noted - A line of JSON for each script that was sent, with its keys.
+ * @param noted - One JSON line per script sent, listing its keys.
  */
 export async function cleanUp(database: Database, noted: string): Promise<boolean> {
   const named = noted.split("\n").flatMap((line): string[] => (line ? JSON.parse(line) : []));
-  // A script also writes a key for each attempt that it cancels. It has the namespace of this run.
+  // Scripts also write a key per canceled attempt, so scan this run's namespace too.
   const namespace = named.map((key) => /^contract-[\da-f-]{36}:/.exec(key)?.[0]).find(Boolean);
   const found = namespace ? await findKeys(database, `${namespace}*`) : { keys: [], isAll: true };
   return (await deleteKeys(database, new Set([...named, ...found.keys]))) && found.isAll;
@@ -35,10 +35,10 @@ async function findKeys(database: Database, pattern: string): Promise<{ keys: st
 }
 
 async function deleteKeys(database: Database, keys: ReadonlySet<string>): Promise<boolean> {
-  // In a cluster, one command can only delete keys with the same hash tag.
+  // In a cluster, a single command can only delete keys with the same hash tag.
   const groups = [...Map.groupBy(keys, (key) => /\{(.+?)\}/s.exec(key)?.[1] ?? key).values()];
   let failed = 0;
-  // After many failures the database is down, and each further round would only wait for its time limit.
+  // Many failures mean the database is down, so additional rounds would only time out.
   for (let first = 0; first < groups.length && failed < AT_ONCE; first += AT_ONCE) {
     const round = groups.slice(first, first + AT_ONCE);
     const outcomes = await Promise.allSettled(

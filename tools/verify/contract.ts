@@ -6,7 +6,7 @@ import { environment } from "../../packages/cli/environment.ts";
 import { storeContract } from "../../packages/dev/testing/contract/index.ts";
 import { createBudget } from "./budget.ts";
 
-// `run.ts` starts this file in Vitest. The keys go into a file, so that it can delete them however this process ends.
+// `run.ts` runs this file in Vitest. Keys are logged to a file so `run.ts` can delete them however this process exits.
 
 const { VERIFY_COMMANDS, VERIFY_KEYS_FILE = "", VERIFY_CONNECTION } = env;
 const database = await openDatabase(environment(VERIFY_CONNECTION));

@@ -10,15 +10,15 @@ import { environment } from "../../packages/cli/environment.ts";
 import { MAX_COMMANDS, RESERVED_COMMANDS } from "./budget.ts";
 import { cleanUp } from "./clean-up.ts";
 
-// `npm run verify` runs `holdfast doctor` and the store's contract against the database in the environment, and deletes
-// what they wrote. Exit code: 0 if both passed, 1 if not, 2 for a wrong argument.
+// `npm run verify` runs `holdfast doctor` and the store contract tests against the database configured in the
+// environment, then deletes their keys. Exit codes: 0 if both pass, 1 otherwise, 2 for an invalid argument.
 
 const ROOT = join(import.meta.dirname, "../..");
 const USAGE = `Usage: npm run verify -- [--connection FILE] [--max-commands NUMBER]
 The number is the most billed commands: at least ${2 * RESERVED_COMMANDS}, and ${MAX_COMMANDS} unless you name another.`;
 
 const { connection, maxCommands } = readArguments();
-// Ctrl-C ends the program that is running. This one stays to clean up.
+// Ctrl-C stops the child process. This process keeps running to clean up.
 const interrupted = new AbortController();
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => interrupted.abort());
 
@@ -59,7 +59,7 @@ async function passesContract(): Promise<boolean> {
   }
 }
 
-/** Runs Node with these arguments, and waits until it has ended. */
+/** Runs Node with `args` and waits for it to exit. */
 async function succeeds(args: readonly string[], variables: NodeJS.ProcessEnv = {}): Promise<boolean> {
   if (interrupted.signal.aborted) return false;
   const child = spawn(process.execPath, args, {
@@ -80,7 +80,7 @@ function readArguments() {
     const maxCommands = Number(values["max-commands"] ?? MAX_COMMANDS);
     if (!Number.isSafeInteger(maxCommands) || maxCommands < 2 * RESERVED_COMMANDS)
       throw new Error(`--max-commands cannot be ${values["max-commands"]}.`);
-    // npm runs a script in the repository's root, wherever it was called.
+    // npm runs scripts from the repository root, regardless of where it's invoked.
     return {
       connection: values.connection && resolve(env.INIT_CWD ?? ".", values.connection),
       maxCommands,

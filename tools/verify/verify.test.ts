@@ -6,7 +6,7 @@ import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts"
 import { MAX_COMMANDS } from "./budget.ts";
 
 const TOKEN = "token-of-the-test";
-/** Keys of the database's owner. One has a name that a test might use too. */
+/** The user's existing keys. One has a name that a test might also use. */
 const OWN_KEYS = ["holdfast:{invoice:42}", "secretKey"];
 
 let gateway: Gateway;
@@ -44,7 +44,7 @@ it("runs doctor and the contract within its limit, and leaves the database as it
   expect(output).toMatch(/Tests +\d{2,} passed/);
   expect(output).not.toContain(TOKEN);
   expect(await keys()).toEqual(OWN_KEYS);
-  // The count is an estimate, so it must stay far above the bill.
+  // The budget uses an estimate, so it must stay well above actual usage.
   expect(await billed()).toBeLessThan(MAX_COMMANDS / 4);
 });
 

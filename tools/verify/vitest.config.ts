@@ -8,7 +8,7 @@ export default defineConfig({
     root: import.meta.dirname,
     include: ["contract.ts"],
     reporters: ["tree"],
-    // A thread ends with its process, and cannot write a key after the clean-up.
+    // Threads exit with their process, so they can't write keys after cleanup.
     pool: "threads",
     testTimeout: 60_000,
   },

@@ -19,7 +19,6 @@ const network = faultyFetch(counter, { clock });
 const post = (command: unknown[] = ["INCR", "k"], init?: RequestInit) =>
   network.fetch(DATABASE, { method: "POST", body: JSON.stringify(command), ...init });
 
-/** Tracks a promise's state. */
 function watch(promise: Promise<Response>): { state: string } {
   const seen = { state: "pending" };
   promise.then(

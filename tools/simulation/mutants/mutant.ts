@@ -12,42 +12,39 @@ import type { Code } from "../holdfast.ts";
 import type { Kind } from "../primitives.ts";
 import type { SceneName } from "../scenes.ts";
 
-/** A deliberate bug that the simulation must find. */
+/** A deliberate bug that the simulation must detect. */
 export interface Mistake {
-  /** The bug, in one sentence. */
+  /** A one-sentence description. */
   readonly what: string;
   /** Must occur exactly once in the file. */
   readonly find: string;
   readonly replace: string;
-  /** What finds it soonest, or what it is about. Default: any kind of lock. */
+  /** The kind of run that detects the bug fastest or that it affects. Default: any lock type. */
   readonly primitive?: Kind;
-  /** The scene that finds it soonest. Default: any. */
+  /** The scenario that detects the bug fastest. Default: any. */
   readonly scene?: SceneName;
-  /** The faults that find it soonest, or that do not excuse it. Default: all. */
+  /** Faults that expose the bug fastest, or that don't mask it. Default: all. */
   readonly faults?: readonly FaultKind[];
-  /** A seed that finds it, which is tried first. */
+  /** A seed known to detect the bug. It's tried first. */
   readonly seed?: number;
 }
 
-/**
- * By file, relative to `packages/sdk`, and by name. For Lua, the file is the script, not what is generated from it.
- */
+/** Keyed by file (relative to `packages/sdk`), then by name. For Lua, use the source script, not the generated file. */
 export type Mistakes = Readonly<Record<string, Readonly<Record<string, Mistake>>>>;
 
-/** The code with one mistake. */
 export interface Mutant extends Mistake {
   readonly name: string;
   readonly file: string;
 }
 
-/** What the simulation calls. */
+/** The entry points that the simulation uses. */
 export const ENTRIES: readonly string[] = ["core/index.ts", "cron/index.ts"];
 
 /**
- * Loads the mutant with everything that depends on it, as a separate module.
+ * Loads the mutated code and its dependents as a separate module.
  *
  * @param entries - The files whose exports are returned, relative to `packages/sdk`.
- * @throws Error if `find` does not occur exactly once, because the code has changed.
+ * @throws Error if the code has changed so that `find` doesn't occur exactly once.
  */
 export async function loadMutant<Exports = Code>(
   mutant: Mutant,
@@ -57,11 +54,11 @@ export async function loadMutant<Exports = Code>(
   const program = entries.map((entry) => `export * from ${JSON.stringify(path(entry))};`).join("");
   const changed: Plugin = { name: "mutant", load: (id) => sources.get(id) ?? null };
   const options = { platform: "neutral", plugins: [changed] } as const;
-  // By default the bundler looks for dead code, which takes ten times as long as the rest.
+  // Skip dead code elimination, which takes ten times as long as the rest of bundling.
   return loadModule(await bundled(program, path("core/index.ts"), options, { minify: false }));
 }
 
-/** From a file, since a `data:` URL would put the whole code into each line of an error's stack. */
+/** Uses a file because a `data:` URL would put the entire source in every stack frame. */
 function loadModule<Exports>(code: string): Exports {
   const folder = mkdtempSync(join(tmpdir(), "holdfast-mutant-"));
   const file = join(folder, "mutant.mjs");
@@ -73,7 +70,7 @@ function loadModule<Exports>(code: string): Exports {
   }
 }
 
-/** The changed sources by absolute path. For Lua, those are the files that are generated from it. */
+/** Mutated sources by absolute path. For Lua, returns the generated files. */
 function changedSources({ name, file, find, replace }: Mutant): Map<string, string> {
   const original = readFileSync(path(file), "utf8");
   const places = original.split(find).length - 1;

@@ -41,7 +41,7 @@ describe(`the list of ${MUTANTS.length} mutants`, () => {
   });
 });
 
-// Testing all of them takes minutes: `npm run simulate -- --mutants`.
+// Testing every mutant takes minutes: `npm run simulate -- --mutants`.
 describe("some mutants", () => {
   it.each<readonly [string, string]>([
     ["release-of-any-holder", "agreement"],
@@ -61,7 +61,7 @@ describe("some mutants", () => {
     const { seed = 1, primitive = "mutex", scene = "busy", faults } = mutant;
     const code = await loadMutant(mutant);
     const found = new Set<string>();
-    // A seed gives another run whenever the code sends other requests.
+    // Try multiple seeds, because a seed's run changes whenever the code sends different requests.
     for (const one of [seed, ...Array.from({ length: MAX_TRIES }, (_, i) => i + 1)]) {
       if (found.has(check)) break;
       const run = await runKind(code, { seed: one, primitive, scene, ...(faults && { faults }) });

@@ -7,7 +7,7 @@ import type { RunOptions } from "../run-seed.ts";
 import { MUTANTS } from "./list/index.ts";
 import type { Mutant } from "./mutant.ts";
 
-/** Tests each mutant, and prints the check that finds it. False if one survives. */
+/** Tests each mutant and prints the check that kills it. Returns false if any survive. */
 export async function simulateMutants(options: SimulateOptions): Promise<boolean> {
   const started = performance.now();
   const print = (line: string) => void process.stdout.write(`${line}\n`);
@@ -43,18 +43,14 @@ export async function simulateMutants(options: SimulateOptions): Promise<boolean
 }
 
 interface Verdict {
-  /** Runs until it was found. */
   readonly runs: number;
   /** The run in which a check failed; undefined if the mutant survived. */
   readonly killed?: Outcome;
-  /** Why it could not be tested, which proves nothing. */
+  /** Why the mutant couldn't be tested, making the result inconclusive. */
   readonly broken?: string;
 }
 
-/**
- * Runs the mutant until a check fails or all runs are used. A failure proves nothing if the unchanged code fails as
- * well.
- */
+/** Runs the mutant until a check fails or no runs remain. A failure only counts if the unmodified code passes. */
 async function judge(mutant: Mutant, runs: readonly RunOptions[], healthy: Thread): Promise<Verdict> {
   const thread = openThread(mutant.name);
   let count = 0;
@@ -75,7 +71,7 @@ async function judge(mutant: Mutant, runs: readonly RunOptions[], healthy: Threa
   }
 }
 
-/** Options from the command line take precedence over the mutant's own. */
+/** Command-line options override the mutant's. */
 function runsOf(mutant: Mutant, options: SimulateOptions): RunOptions[] {
   const { seeds, from, primitive, scene = mutant.scene, faults } = options;
   const kind = isLock(mutant.primitive) ? (primitive ?? mutant.primitive) : mutant.primitive;
@@ -89,7 +85,7 @@ function runsOf(mutant: Mutant, options: SimulateOptions): RunOptions[] {
   }));
 }
 
-/** Whether any mutant of locks applies. The others need their own kind of run. */
+/** Whether this kind of run can test any lock mutant. Other mutants need their own kind. */
 function isLock(kind: Kind | undefined): boolean {
   return kind === undefined || PRIMITIVE_NAMES.some((name) => name === kind);
 }

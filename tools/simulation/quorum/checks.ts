@@ -9,7 +9,7 @@ import { FELT_MS, NAMESPACE, PROMPT_MS } from "../holdfast.ts";
 import type { Recorder } from "../recorder.ts";
 import { readName } from "../stored-name.ts";
 
-/** The checks of `checkHistory` that need only the clients' view. A quorum's waiting order is best effort. */
+/** The `checkHistory` checks that need only client events. A quorum's waiter order is best effort. */
 const CHECKS = [
   "well-formed",
   "exclusion",
@@ -29,8 +29,8 @@ export function checkQuorum(history: readonly HistoryEvent[]): Violation[] {
 }
 
 /**
- * After the resource has accepted a write of a grant, it must accept none of an earlier grant. The order of grants is
- * determined by time here, not by their fencing tokens.
+ * Finds writes that the resource accepted after a write from a later lease. Leases are ordered by time here, not by
+ * fencing token.
  */
 function writesOfOlderGrants(history: readonly HistoryEvent[]): Violation[] {
   const asked = new Map<string, number>();
@@ -57,7 +57,7 @@ function writesOfOlderGrants(history: readonly HistoryEvent[]): Violation[] {
   return found;
 }
 
-/** The operation that has a node's vote for a name, and for how long. */
+/** Returns the operation that holds a node's vote for a lock, and the time remaining. */
 function voteOf(server: SimulatedServer, name: string): { op: string; leftMs: number } | undefined {
   const record = server.command("GET", `${NAMESPACE}:{${name}}`) as string | null;
   const [holder] = readName({ record: record ?? undefined, holders: [], queue: [] }).holders;
@@ -66,8 +66,8 @@ function voteOf(server: SimulatedServer, name: string): { op: string; leftMs: nu
 }
 
 /**
- * Checks whether ended attempts still have votes on the nodes. Such a vote delays others until it expires. With enough of
- * them, the name is blocked.
+ * Checks for votes left behind by finished attempts. A leftover vote delays other callers until it expires, and enough
+ * of them block the lock.
  */
 export function watchLeftovers({ time, servers, onFault }: Simulation, names: readonly string[]) {
   const violations: Violation[] = [];
@@ -104,7 +104,7 @@ export function watchLeftovers({ time, servers, onFault }: Simulation, names: re
         over.set(event.op, { at: event.at, how });
       }
     },
-    /** At that moment, no attempt may have a vote that was requested since `fromMs` and has ended. */
+    /** Checks at `atMs` that no finished attempt that started at or after `fromMs` still holds a vote. */
     lookAt(atMs: number, fromMs: number) {
       time.at(atMs, () => look(fromMs));
     },
@@ -112,8 +112,8 @@ export function watchLeftovers({ time, servers, onFault }: Simulation, names: re
 }
 
 /**
- * When a call that began at `fromMs` or later hands out a lease, a majority holds it for its whole TTL, less the time of
- * the vote.
+ * For calls started at or after `fromMs`, checks that a majority holds each granted lease for its full TTL, minus the
+ * voting time.
  */
 export function watchGrants({ servers }: Simulation, fromMs: number, report: Recorder["report"]) {
   const calls = new Map<string, Invoked>();

@@ -7,28 +7,27 @@ import { mendMs, type QuorumScene } from "./scene.ts";
 interface Finale {
   readonly simulation: Simulation;
   readonly scene: QuorumScene;
-  /** Creates the locks of a client. */
   connect(client: SimulatedClient): Locks;
-  /** Advances time, until the condition holds if there is one. */
+  /** Advances time by `ms`, or until `done` returns true. */
   until(ms: number, done?: () => boolean): Promise<void>;
 }
 
-/** The longest lease of an abandoned worker that renews itself, with a margin. */
+/** How long an abandoned worker can keep renewing its lease, with a margin. */
 const MAX_HOLD_TTLS = 10;
 const MARGIN_MS = 60_000;
-/** The pause before another try after "unavailable". */
+/** Retry delay after an `unavailable` error. */
 const AGAIN_MS = 1000;
 /** Without other faults, a dead or unresponsive minority must not delay anyone. */
 const UNCONTENDED_MS = 700;
-/** After this, every record has expired, by any clock. */
+/** Long enough for every record to expire on any clock. */
 const IDLE_MS = 600_000;
 
-/** More than clocks differ, and than a recovery takes. */
+/** Exceeds both clock skew and recovery time. */
 const AHEAD_MS = 300_000;
 
 /**
- * Checks the state after the faults: every name is available, tokens increase after the worst loss of data, a dead
- * minority is not noticed, and nothing leaks.
+ * After the faults end, checks that every lock is available, tokens increase after worst-case data loss, a dead
+ * minority goes unnoticed, and nothing leaks.
  */
 export async function finale({ simulation, scene, connect, until }: Finale): Promise<Violation[]> {
   const { time, servers } = simulation;
@@ -40,28 +39,28 @@ export async function finale({ simulation, scene, connect, until }: Finale): Pro
   keysWithoutEnd();
   const sweeper = connect(simulation.addClient("sweeper"));
   await sweep("sweeper");
-  // Nodes that restarted last receive their first request now. After another wait, all of them vote.
+  // The most recently restarted nodes only just received their first request. Wait again so all nodes can vote.
   await until(mendMs(scene));
   await sweep("sweeper again");
   await until(1000);
   await forgetToken();
-  // That lease needed only some of the nodes that it restarted. The others must vote again before more are taken away.
+  // The last lease needed only some of the restarted nodes. Let the rest resume voting before taking more down.
   await until(mendMs(scene));
   await sweep("sweeper after the loss");
   await until(1000);
   await dead();
   for (const server of servers) server.heal();
-  // What a silent node was asked is executed at the end of its pause.
+  // An unresponsive node executes its pending requests when its pause ends.
   await until(2 * IDLE_MS);
   keysAtTheEnd();
   return violations;
 
-  /** Every name must be available once a majority of the nodes votes again. */
+  /** Every lock must be available once a majority of nodes is voting again. */
   async function sweep(who: string): Promise<void> {
     for (const name of names) await takeAndRelease(who, sweeper, name);
   }
 
-  /** Returns the fencing token of the lease. */
+  /** Returns the lease's fencing token. */
   async function takeAndRelease(who: string, locks: Locks, name: string): Promise<number | undefined> {
     const waitMs = Math.ceil(MAX_HOLD_TTLS * scene.habits.ttlMs + mendMs(scene)) + MARGIN_MS;
     const by = time.nowMs + waitMs;
@@ -80,8 +79,8 @@ export async function finale({ simulation, scene, connect, until }: Finale): Pro
   }
 
   /**
-   * Chance hardly ever arranges this: a bare majority gives a token from clocks that are far ahead. All of these nodes
-   * but one are then replaced, and that one does not vote for the next lease.
+   * Sets up a case that random faults rarely produce. A bare majority issues a token while its clocks are far ahead.
+   * All but one of those nodes are then replaced, and the survivor misses the next vote.
    */
   async function forgetToken(): Promise<void> {
     const name = "forgotten";
@@ -112,7 +111,7 @@ export async function finale({ simulation, scene, connect, until }: Finale): Pro
       fail("fences", `after a minority had forgotten it, ${first} was followed by ${next}`);
   }
 
-  /** There is no contention, and the remaining nodes are a majority. */
+  /** Tests uncontended acquires while a minority of nodes is down. */
   async function dead(): Promise<void> {
     const random = simulation.random("the dead");
     const most = Math.ceil(servers.length / 2) - 1;
@@ -138,7 +137,7 @@ export async function finale({ simulation, scene, connect, until }: Finale): Pro
     }
   }
 
-  /** The result of a call, or why there is none. */
+  /** Waits for a call and returns its result or failure reason. */
   async function ended<Value>(limitMs: number, call: Promise<Value | null>): Promise<Outcome<Value>> {
     let result: Outcome<Value> | undefined;
     call.then(

@@ -5,7 +5,7 @@ import type { ClientRecorder } from "../recorder.ts";
 const MAX_DELAY_MS = 5000;
 const MAX_WRITES = 3;
 
-/** The protected resource. It rejects writes with a lower fencing token than it has seen. */
+/** The protected resource. It rejects writes whose fencing token is lower than one it has seen. */
 export function createResource(time: VirtualTime, holdMs: number, write: (event: HistoryEvent) => void) {
   const seen = new Map<string, number>();
 
@@ -16,12 +16,12 @@ export function createResource(time: VirtualTime, holdMs: number, write: (event:
   }
 
   return {
-    /** Lets the holders of this client write while they hold a lock, through a network that delays the writes. */
+    /** Makes this client's lock holders write to the resource, with network delay. */
     writtenBy({ clock }: Machine, record: ClientRecorder, random: Random): ClientRecorder {
       const inside = new Set<string>();
       const send = (op: string, names: readonly string[], fence: number) => {
         const delays = names.map(() => random.magnitude(1, MAX_DELAY_MS));
-        // The lease is not checked before the write: the client could pause in between anyway.
+        // Don't check the lease first, because the client could pause between the check and the write anyway.
         if (!inside.has(op)) return;
         for (const [i, name] of names.entries())
           time.at(time.nowMs + (delays[i] ?? 0), () => arrive(op, name, fence));

@@ -19,17 +19,17 @@ import { createResource } from "./resource.ts";
 import { CALM_MS, drawScene, FAULTS_MS, mendMs } from "./scene.ts";
 import { overQuorum } from "./subject.ts";
 
-/** The longest time until all waits end after the faults, behind abandoned holders that renew. */
+/** Maximum time for all waits to finish after the faults, even behind abandoned holders that keep renewing. */
 const SETTLE_MS = 1_500_000;
-/** How often to check for leftover votes, and when to start after the end of the faults. */
+/** How often to check for leftover votes, and how long after the faults to start. */
 const LOOK_EVERY_MS = 500;
 const CALMING_MS = 1000;
 const MAX_EVENTS = 400_000;
-/** A step of a node's clock affects all leases that were granted before it. */
+/** A node's clock jump affects all leases granted before it. */
 const UNSOUND: FaultKind = "step-server-clock";
 const FORGETTING: ReadonlySet<FaultKind> = new Set(["lose-data", "failover"]);
 
-/** One run: clients work over a quorum of servers where a minority fails at a time, and the result is checked. */
+/** Runs and checks one seed against a quorum, where only a minority of servers fails at a time. */
 export async function runQuorumSeed(sdk: Code, options: RunOptions): Promise<RunResult> {
   const { seed, without } = options;
   const random = createRandom(seed, "quorum");
@@ -42,7 +42,7 @@ export async function runQuorumSeed(sdk: Code, options: RunOptions): Promise<Run
     seed,
     faultsMs: FAULTS_MS,
     faults: wanted,
-    // Rare problems need several kinds of faults together, unless specific ones were selected.
+    // Rare bugs need multiple fault types together. If specific types were selected, inject all of them.
     every: (options.faults ?? FAULT_KINDS).length < FAULT_KINDS.length,
     nodes: { count: scene.nodes, mendMs: mendMs(scene) },
     ...(without && { without }),
@@ -111,7 +111,7 @@ export async function runQuorumSeed(sdk: Code, options: RunOptions): Promise<Run
   };
 }
 
-/** For a command before any client starts, without a simulated network. */
+/** Bypasses the simulated network, for setup before any client starts. */
 function directStore(server: SimulatedServer): Store {
   return {
     async run(script, keys, args) {
@@ -122,7 +122,7 @@ function directStore(server: SimulatedServer): Store {
   };
 }
 
-/** Faults of a minority excuse no violation, except a changed clock. */
+/** Faults in a minority of nodes never excuse a violation, except for clock jumps. */
 function inHistory(fault: InjectedFault, maxTtlMs: number): HistoryEvent {
   const { server, kind, untilMs, atMs } = fault;
   const event = asHistory(fault);

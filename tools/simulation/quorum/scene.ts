@@ -9,10 +9,10 @@ export const CALM_MS = 6000;
 const MAX_TTL_MS = 40_000;
 const MIN_TTL_MS = 2000;
 
-/** The parameters of a run over a quorum. Each seed has its own, so that different loads and durations occur. */
+/** Generates a quorum run's parameters. Load and durations vary by seed. */
 export function drawScene(random: Random) {
   const maxTtlMs = Math.ceil(random.magnitude(MIN_TTL_MS, MAX_TTL_MS));
-  // Workers ask for up to 1.5 times as much, and extend to up to three times as much.
+  // Workers acquire with up to 1.5 times this TTL and extend with up to 3 times.
   const ttlMs = Math.floor(maxTtlMs / random.magnitude(3, 8));
   return {
     nodes: random.pick([3, 3, 5]),
@@ -26,19 +26,19 @@ export function drawScene(random: Random) {
     },
     maxTtlMs,
     nodeTimeoutMs: Math.ceil(random.magnitude(500, 2000)),
-    /** Whether restarted nodes keep all acknowledged writes, and clients know that. */
+    /** Whether nodes keep all acknowledged writes across restarts, and clients rely on that. */
     durable: random.chance(0.2),
     /** Whether the quorum is initialized. Otherwise its nodes wait before their first vote. */
     founded: random.chance(0.85),
-    /** Without any faults, so that every leftover is a bug. */
+    /** Disables faults, so any leftover vote is a bug. */
     calm: random.chance(0.1),
-    // Each request goes to every node, so there are fewer callers than elsewhere.
+    // Use fewer callers than other scenarios because each request goes to every node.
     callers: drawCallers(random, 3, 2),
     faultsMs: FAULTS_MS,
   };
 }
 
-/** How long a node does not vote after a restart, by any clock. */
+/** Upper bound, on any clock, for how long a restarted node abstains from voting. */
 export function mendMs({ maxTtlMs }: QuorumScene): number {
   return maxTtlMs * 1.02 + 1000;
 }

@@ -4,12 +4,12 @@ import { type Choice, PRIMITIVES } from "../primitives.ts";
 import type { Joining, Subject } from "../subject.ts";
 import type { QuorumScene } from "./scene.ts";
 
-/** Clients have their own SDK and store over the same nodes. */
+/** Each client has its own SDK instance and store, backed by the same nodes. */
 export interface OverQuorum extends Subject {
   locks(joining: Pick<Joining, "client" | "random">): Locks;
 }
 
-/** @param onVote - Called with each answer of a node. */
+/** @param onVote - Called with each node's response. */
 export function overQuorum(
   sdk: Code,
   { maxTtlMs, nodeTimeoutMs, durable }: QuorumScene,
@@ -31,7 +31,7 @@ export function overQuorum(
   };
 }
 
-/** A quorum has no queue, so these options do not apply. */
+/** Strips options that don't apply because a quorum has no queue. */
 function inNoOrder(choice: Choice): Choice {
   const plain = <Options extends AcquireOptions | TryAcquireOptions>(options: Options): Options => {
     const { fair: _, maxWaiters: __, claimMs: ___, lockDelayMs: ____, ...rest } = options as AcquireOptions;

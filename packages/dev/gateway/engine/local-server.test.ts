@@ -18,7 +18,6 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** Writes an executable shell script to `folder`. */
 function program(name: string, script: string): string {
   const path = join(folder, name);
   writeFileSync(path, `#!/bin/sh\n${script}\n`);

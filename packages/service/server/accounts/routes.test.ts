@@ -88,7 +88,7 @@ beforeAll(async () => {
   await cron.run({ ...task, throwOnFailure: false }, () => Promise.reject(new Error(SECRET)));
 });
 
-/** For streams, reads the events so far. */
+/** Calls a route. For streams, reads the events sent so far. */
 async function walk(route: string, token: string, { app } = caller) {
   const [method = "", template = ""] = route.split(" ");
   const path = template.replace(/\{(name|job)\}/, SECRET).replace("{id}", keyId);

@@ -1,6 +1,6 @@
 import type { Mistakes } from "../mutant.ts";
 
-/** Mistakes in the SDK: in time, transport, waiting, and what it believes of a lease. */
+/** SDK bugs in timekeeping, transport, waiting, and lease state. */
 export const CLIENT: Mistakes = {
   "core/clock.ts": {
     "no-drift-allowance": {

@@ -1,6 +1,6 @@
 import type { Mistakes } from "../mutant.ts";
 
-/** Mistakes in the way of a mutex that nobody waits for. */
+/** Bugs in the fast path for mutexes without waiters. */
 export const FAST_PATH: Mistakes = {
   "core/lua/lib/fast-path.lua": {
     "fast-acquire-of-a-held-mutex": {

@@ -8,7 +8,6 @@ import { SCRIPTS } from "./scripts.ts";
 import { UPDATES } from "./updates.ts";
 import { WAITING } from "./waiting.ts";
 
-/** Every known way to break the scripts and the SDK. */
 export const MUTANTS: readonly Mutant[] = [
   ...mutants(SCRIPTS),
   ...mutants(FAST_PATH, { primitive: "mutex" }),

@@ -1,6 +1,6 @@
 import type { Mistakes } from "../mutant.ts";
 
-/** Mistakes in jobs, and in functions that run once. */
+/** Bugs in jobs and `once`. */
 export const JOBS: Mistakes = {
   "cron/job/parse-run.ts": {
     "lock-of-its-own": {

@@ -1,6 +1,6 @@
 import type { Mistakes } from "../mutant.ts";
 
-/** Mistakes after which a lease still tells the truth about itself, but its caller does not get what it asked for. */
+/** Bugs where a lease reports its state accurately, but the caller doesn't get what it requested. */
 export const PROMISES: Mistakes = {
   "core/calls/wind-down.ts": {
     "close-releases-what-was-handed-over": {

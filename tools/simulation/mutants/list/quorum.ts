@@ -1,6 +1,6 @@
 import type { Mistakes } from "../mutant.ts";
 
-/** Mistakes between the nodes of a quorum. */
+/** Bugs in the quorum protocol. */
 export const QUORUM: Mistakes = {
   "core/lua/vote.lua": {
     "any-token-taken": {

@@ -1,6 +1,6 @@
 import type { Mistakes } from "../mutant.ts";
 
-/** Mistakes in the scripts that grant, convert and end leases. */
+/** Bugs in the scripts that grant, convert, and end leases. */
 export const SCRIPTS: Mistakes = {
   "core/lua/lib/save.lua": {
     "record-without-a-lifetime": {

@@ -1,6 +1,6 @@
 import type { Mistakes } from "../mutant.ts";
 
-/** Mistakes in work that travels with a grant or a release, and in releases that nobody waits for. */
+/** Bugs in background releases and in commands piggybacked on an acquire or release. */
 export const UPDATES: Mistakes = {
   "core/lua/lib/write-once.lua": {
     "update-written-again": {

@@ -1,6 +1,6 @@
 import type { Mistakes } from "../mutant.ts";
 
-/** Mistakes in the scripts that hand a name on to the next waiter. */
+/** Bugs in the scripts that pass a lock to the next waiter. */
 export const WAITING: Mistakes = {
   "core/lua/lib/handover.lua": {
     "fence-kept-on-hand-over": {
