@@ -223,7 +223,7 @@ onEveryEngine("any app", (fixture) => {
   const hidesLateStream = ({ shape, before }: Scene) =>
     shape === "all combined" && before.some(({ kind }) => kind.startsWith("a race"));
 
-  /** In other apps, upstream middleware can drop a stream unread, so the lock may be held for `maxHoldMs`. */
+  /** Excludes apps where upstream middleware can drop a stream unread, which may hold the lock for `maxHoldMs`. */
   function showsEveryEnd({ shape, before, between, after }: Scene): boolean {
     const mayDrop = ["replaces the response", "throws after", "slow after"];
     return (

@@ -306,7 +306,7 @@ onEveryEngine("close()", (f) => {
     });
 
     it("takes back a start whose function has not begun, before it resolves", async () => {
-      // Close the client while the reply to each request in turn is in flight.
+      // Each iteration closes the client one request later, while that request's reply is in flight.
       for (let last = 1, hasRun = false; !hasRun; last++) {
         const [task, reached] = [f.name(), gate()];
         let requests = 0;
@@ -359,7 +359,7 @@ onEveryEngine("close()", (f) => {
   it.each([1, 3])("rejects as closed if a job with %i attempts hasn't started yet", async (attempts) => {
     // Load the scripts first, so that every run below sends the same requests.
     await createCron({ store: store() }).run({ job: f.name(), occurrence: "today", attempts }, () => {});
-    // Close the client while the reply to each request in turn is in flight.
+    // Each iteration closes the client one request later, while that request's reply is in flight.
     for (let last = 1, hasRun = false; !hasRun; last++) {
       let requests = 0;
       const cron = createCron({

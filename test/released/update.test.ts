@@ -4,7 +4,7 @@ import { current, locksOf, releases } from "../support/releases.ts";
 
 const increment = (value: string | null) => String(Number(value) + 1);
 
-/** This version verifies writes using the lock record's list of released leases, and marks failed writes there. */
+/** This release verifies writes using the lock record's list of released leases, and marks failed writes there. */
 const WITH_NOTES = "a89e7559";
 const sinceNotes = releases.slice(releases.findIndex(({ name }) => name === WITH_NOTES));
 

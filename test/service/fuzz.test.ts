@@ -59,7 +59,7 @@ function judge(operation: Operation, drawn: Drawn, response: Response, text: str
     expect(response.status, `${JSON.stringify(drawn.value)} was accepted`).toBeGreaterThanOrEqual(400);
 }
 
-/** Used to generate valid and malformed requests from an OpenAPI spec. */
+// The code below generates random valid and malformed requests from an OpenAPI spec.
 
 type Schema = Record<string, unknown>;
 type Content = Readonly<Record<string, { readonly schema: Schema }>>;

@@ -84,7 +84,7 @@ onEveryEngine("when more leases have expired than one script ends", (f) => {
     const pool = f.client().locks.semaphore(f.name(), { permits: 1000 });
     for (let i = 1; i < EXPIRED; i++) await pool.acquire({ ttlMs: 60_000, lockDelayMs });
     await pool.acquire({ ttlMs: 61_000, lockDelayMs: lastLockDelayMs });
-    // Push the expired leases out of the lock record, whose holders every script sees.
+    // Push that last lease out of the lock record, because every script sees the holders listed there.
     for (let i = 0; i < 10; i++) await pool.acquire({ ttlMs: 600_000 });
     await sleep(70_000);
     return pool;

@@ -1,5 +1,5 @@
 import fc from "fast-check";
 
-// Property tests use a fixed seed so results depend only on the commit. Override it with `HOLDFAST_PROPERTY_SEED=7 npm
-// test`.
+// Property tests use a fixed seed so results depend only on the commit. To override it, run
+// `HOLDFAST_PROPERTY_SEED=7 npm test`.
 fc.configureGlobal({ seed: Number(process.env.HOLDFAST_PROPERTY_SEED ?? 1) });

@@ -3,7 +3,7 @@ import { idempotent } from "holdfast/idempotency";
 import { memoryStore } from "holdfast/memory";
 import { createOnce } from "holdfast/once";
 
-// Prints the bodies of responses copied by middleware after the originals are garbage-collected. Requires
+// Copies responses as middleware would, garbage-collects the originals, and prints the copies' bodies. Requires
 // `--expose-gc`.
 
 const pay = idempotent(async () => new Response("paid"), { store: memoryStore(), scope: () => "ann" });

@@ -105,7 +105,7 @@ onEveryEngine("a database with many other keys", (fixture) => {
         await sleep(MINUTE_MS / 3);
         await call("GET", "/healthz");
       }
-    // The extra steps allow for a scan that just started and hasn't been averaged out yet.
+    // Allow 5 extra steps for a scan that just started and hasn't yet been offset by a pause.
     expect(scene.count("SCAN")).toBeLessThanOrEqual(30 + 5);
     expect(scene.count("SCAN")).toBeGreaterThan(10);
   });

@@ -76,7 +76,7 @@ describe.each(Object.entries(stores))("over %s", (_, store) => {
   });
 });
 
-/** After `cutNext()`, this proxy drops the next connection that sends WAIT, following its first reply. */
+/** Starts a proxy. `cutNext()` makes it drop the next connection that sends WAIT, right after the first reply. */
 async function cuttingProxy(to: number) {
   const asked = { connections: [] as string[][], cuts: 0, close: () => {} };
   let armed = false;

@@ -144,7 +144,7 @@ describe("a read-only server", () => {
     admin?.disconnect();
     await redis?.stop();
   });
-  /** Blocks writes by making the primary and replica replicate each other. */
+  /** Blocks writes for `ms` by making the primary a replica of itself. */
   const readOnlyFor = async (ms: number) => {
     await admin.replicaof("127.0.0.1", redis.primary.port);
     setTimeout(() => void admin.call("REPLICAOF", "NO", "ONE"), ms);

@@ -99,7 +99,7 @@ async function history(scene: Scene): Promise<() => Promise<void>> {
   const skipped = await there.run(again, () => "never");
   expect(skipped).toMatchObject({ outcome: "skipped", why: "succeeded" });
 
-  // A job isn't due before the scheduled time when it was first seen, so use a time long ago.
+  // A job is only due from its first recorded scheduled time onward, so use a time long ago.
   const longAgo = new Date(Date.UTC(new Date().getUTCFullYear(), new Date().getUTCMonth() - 3, 1));
   const late = { job: "jobs:late", schedule: `0 0 1 ${longAgo.getUTCMonth() + 1} *`, throwOnFailure: false };
   await here.run({ ...late, occurrence: longAgo }, () => {

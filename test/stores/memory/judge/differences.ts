@@ -147,7 +147,7 @@ export function comparableSummary({ holder, ...lock }: ListedLock): unknown {
   return { ...lock, holder: holder && comparableHolder(lock.kind, holder) };
 }
 
-/** With multiple holders, the server only knows the latest holder's renewal time. */
+/** With more than 8 holders, the server only knows the newest ones' renewal times. */
 function comparableHolder<Holder extends { renewedAt?: number | undefined }>(
   kind: string,
   holder: Holder,

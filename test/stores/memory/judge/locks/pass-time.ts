@@ -35,7 +35,7 @@ async function cancelUnclearWaiters(trial: LockTrial, name: string, then: number
   }
 }
 
-/** Processes expirations for locks with waiters. Otherwise, an expired lease goes unnoticed until a later move. */
+/** Processes expirations if the lock has waiters. Without waiters, they go unnoticed until a later move. */
 async function catchUp(trial: LockTrial, name: string): Promise<void> {
   const lock = trial.lock(name);
   const waiting = trial.queue(name).length;
