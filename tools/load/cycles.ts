@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 
-/** What a client does with a lock, from asking for it to letting go of it. */
+/** One use of a lock, from acquisition to release. */
 export interface Cycle {
   readonly kind: string;
   /** Rejects with the error that a caller of the lock would see. */
@@ -18,14 +18,14 @@ export interface CycleFigures {
 
 const SHOWN = 5;
 
-/** Starts cycles at random times, whether or not earlier ones have finished, like requests to a busy service. */
+/** Starts cycles at random times without waiting for earlier ones, like requests to a busy service. */
 export function cycleRunner(options: {
   next(): Cycle;
   /** Cycles per second. */
   readonly rate: number;
-  /** No cycle starts while this many run. */
+  /** The maximum number of concurrent cycles. */
   readonly clients: number;
-  /** The code of an expected failure; undefined for any other. */
+  /** Returns the error's code, or undefined if the failure is unexpected. */
   codeOf(error: unknown): string | undefined;
 }) {
   const { next, rate, clients, codeOf } = options;
@@ -47,7 +47,7 @@ export function cycleRunner(options: {
   }
 
   function start(): void {
-    // Exponentially distributed pauses make the starts independent of each other.
+    // Exponentially distributed delays keep start times independent.
     const pauseMs = (-Math.log(1 - Math.random()) * 1000) / rate;
     timer = setTimeout(() => {
       if (inFlight.size < clients) {
@@ -62,7 +62,7 @@ export function cycleRunner(options: {
 
   return {
     start,
-    /** Starts no more cycles. Answers the kinds of those that still run after `timeoutMs`. */
+    /** Stops starting cycles. Returns the kinds of any cycles still running after `timeoutMs`. */
     async stop(timeoutMs: number): Promise<string[]> {
       clearTimeout(timer);
       const late = new AbortController();
@@ -92,38 +92,39 @@ export function anyOf<T>(items: readonly T[]): T {
   return items[below(items.length)] as T;
 }
 
-/** A signal that aborts after a random time. */
 export function givesUp(leastMs: number, mostMs: number): AbortSignal {
   return AbortSignal.timeout(Math.round(between(leastMs, mostMs)));
 }
 
-/** The code of a failure that contention or a fault of the database explains; undefined for any other. */
+/** Returns the error's code if contention or a database fault explains it, otherwise undefined. */
 export function codeAmong(expected: readonly string[], error: unknown): string | undefined {
-  // The release at the end of a block failed as well.
+  // The automatic release at the end of the block also failed.
   if (error instanceof SuppressedError) return codeAmong(expected, error.suppressed);
   if (error instanceof DOMException && error.name === "TimeoutError") return "aborted";
   const code = (error as { code?: unknown } | null)?.code;
   return expected.find((known) => known === code);
 }
 
-/** How many contended names there are of each kind, at the rate below. */
+/** Number of contended locks of each kind at `USUAL_RATE`. */
 const CONTENDED = { mutex: 4, renewed: 3, shared: 2, permits: 2, several: 4, busy: 3, election: 3 } as const;
 const USUAL_RATE = 25;
 
-/** How many permits each semaphore has. */
+/** Permits per semaphore. */
 export const PERMITS = 4;
-/** The capacity of a read/write lock: a writer takes all of it. */
+/** Read/write lock capacity. A writer takes all of it. */
 export const READERS = 1_000_000;
 
-/** The names that the clients of one process use. */
+/** Lock names for one process's clients. */
 export interface Names {
-  /** A name that the clients of all processes compete for. */
+  /** Returns a lock name that all processes compete for. */
   contended(kind: keyof typeof CONTENDED): string;
-  /** An unused name: anything kept per name forever would accumulate. `use` shows where a reported name comes from. */
+  /** Returns an unused name, to expose per-name memory leaks. `use` identifies the name's origin in reports. */
   fresh(use: string): string;
 }
 
-/** @param totalRate - Cycles per second of all processes. More cycles use more names, so contention stays the same. */
+/**
+ * @param totalRate - Cycles per second across all processes. Higher rates use more locks to keep contention constant.
+ */
 export function namesFor(process: string, totalRate: number): Names {
   let last = 0;
   return {

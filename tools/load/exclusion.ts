@@ -3,20 +3,20 @@ import { checkHistory, type HistoryEvent } from "../../packages/dev/testing/hist
 import type { Leadership, Lease } from "../../packages/sdk/core/index.ts";
 import { between } from "./cycles.ts";
 
-/** A period in which a holder relied on its lease. `from` and `to` are by {@link sharedNow}. */
+/** A period in which a holder relied on its lease. Timestamps come from {@link sharedNow}. */
 export interface Hold {
   readonly name: string;
-  /** How much the name admits at once, and how much of it this hold used. */
+  /** The lock's total capacity, of which this hold used `weight`. */
   readonly capacity: number;
   readonly weight: number;
   readonly fence: number;
-  /** When its cycle began, which is before it asked for the lock. */
+  /** When the cycle started, before it requested the lock. */
   readonly askedAt: number;
   readonly from: number;
   readonly to: number;
 }
 
-/** The capacity of a name, and how much of it a lease uses. */
+/** A lock's capacity and how much of it a lease uses. */
 interface Share {
   readonly capacity: number;
   readonly weight: number;
@@ -24,7 +24,7 @@ interface Share {
 
 export const EXCLUSIVE: Share = { capacity: 1, weight: 1 };
 
-/** Milliseconds of a clock that all processes of this machine share. */
+/** Reads a millisecond clock shared by all processes on this machine. */
 export function sharedNow(): number {
   return Number(process.hrtime.bigint()) / 1e6;
 }
@@ -34,7 +34,7 @@ export class Holds {
   readonly #recorded: Hold[];
   readonly #askedAt: number = sharedNow();
 
-  /** @param recorded - Where they are collected. */
+  /** @param recorded - The array to append holds to. */
   constructor(recorded: Hold[]) {
     this.#recorded = recorded;
   }
@@ -43,21 +43,21 @@ export class Holds {
     this.#recorded.push({ askedAt: this.#askedAt, ...hold });
   }
 
-  /** Works under a lease for `forMs`. Call it right after the grant, and before the release. */
+  /** Simulates work for `forMs` and records the hold. Call it right after acquiring, before releasing. */
   async work(lease: Lease, { capacity, weight }: Share, forMs: number): Promise<void> {
     const from = sharedNow();
     if (lease.remainingMs() <= 0) return;
     await sleep(forMs);
-    // The time is read first: if this process pauses here, the lease counts as held for too short, not for too long.
+    // Read the clock first, so a process pause here makes the recorded hold too short rather than too long.
     const now = sharedNow();
-    // If the lease expired meanwhile, the hold ended then.
+    // If the lease expired during the sleep, the hold ended at expiration.
     const to = lease.remainingMs() > 0 ? now : now - Math.max(0, Date.now() - lease.expiresAt);
     const { fences } = lease.toJSON();
     for (const [i, name] of lease.names.entries())
       this.add({ name, capacity, weight, fence: fences?.[i] ?? lease.fence, from, to });
   }
 
-  /** The same for a leader. */
+  /** Like `work`, for an elected leader. */
   async lead(name: string, leadership: Leadership, forMs: number): Promise<void> {
     const from = sharedNow();
     const remainingMs = leadership.remainingMs();
@@ -68,7 +68,7 @@ export class Holds {
     this.add({ name, ...EXCLUSIVE, fence: leadership.fence, from, to });
   }
 
-  /** Works under a lease for a short time, and releases it. */
+  /** Holds a lease briefly, then releases it. */
   async hold(acquiring: Promise<Lease | null>, share = EXCLUSIVE, mostMs = 120): Promise<void> {
     const lease = await acquiring;
     if (!lease) return;
@@ -77,7 +77,7 @@ export class Holds {
   }
 }
 
-/** Compares the holds of all processes: capacities must not be exceeded, and fencing tokens must increase. */
+/** Checks all processes' holds for exceeded capacity and fencing tokens that didn't increase. */
 export function violationsIn(holds: readonly Hold[]): string[] {
   const events = holds.flatMap(({ name, capacity, weight, fence, askedAt, from, to }): HistoryEvent[] => {
     const op = `${name} ${fence}`;

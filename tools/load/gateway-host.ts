@@ -4,7 +4,7 @@ import { serve } from "../../test/support/remote.ts";
 import { anyOf, below } from "./cycles.ts";
 import { ownMemory } from "./own-memory.ts";
 
-// The gateway in a process of its own, so that its memory is measured alone.
+// Runs the gateway in a separate process so its memory can be measured in isolation.
 
 export interface EngineFigures {
   readonly keys: number;
@@ -43,7 +43,7 @@ const calls = {
     faultsEnd.abort();
     faults.clear();
   },
-  /** Requests so far, and how many of them a fault hit. */
+  /** Counts the requests so far and how many were hit by a fault. */
   traffic: async () => ({ requests: (await meter.read()).requests, hit: faults.injected }),
 };
 
@@ -51,7 +51,7 @@ export type GatewayCalls = typeof calls;
 
 serve(calls, close);
 
-/** Each is as frequent as the others. The first must hit every kind of request, since it draws for all of them. */
+/** Equally likely faults. The first must match every kind of request, because its `when` picks the fault to inject. */
 const REQUEST_FAULTS: readonly Fault[] = [
   { action: "drop-request" },
   { action: "drop-reply" },
@@ -68,17 +68,17 @@ const RARE_FAULTS: readonly (() => Fault)[] = [
   () => ({ action: "flush-scripts" }),
   () => ({ action: "hang", afterExecuting: Math.random() < 0.5 }),
 ];
-/** On average. */
+/** Average interval between rare faults. */
 const RARE_EVERY_MS = 3000;
 
-/** An outage lasts longer than most leases. Short runs have none, so that their latencies can be compared. */
+/** An outage outlasts most leases. Short runs have no outages, which keeps their latencies comparable. */
 const OUTAGE_EVERY_MS = 240_000;
 const OUTAGE_MS = 20_000;
 
 /**
- * Injects the faults of a network and a server, until `stopFaults`.
+ * Injects network and server faults until `stopFaults` is called.
  *
- * @param share - The share of the requests that a fault hits; 0 for no faults at all.
+ * @param share - The fraction of requests hit by a fault. 0 disables all faults.
  */
 async function injectFaults(share: number): Promise<void> {
   if (share === 0) return;
@@ -115,7 +115,6 @@ function hitRequests(share: number): void {
     });
 }
 
-/** The keys that the engine has, and when they expire. */
 export interface KeyTtls {
   readonly keys: number;
   /** The longest TTL, in milliseconds. */
@@ -125,13 +124,13 @@ export interface KeyTtls {
 }
 
 const SHOWN = 5;
-/** The service keeps its index of names for a month, in a fixed number of keys. They only need some TTL. */
+/** The service's lock index lives for a month in a fixed number of keys, so any TTL is acceptable for them. */
 const SERVICE_INDEX = /:svc:(locks|activity)$/;
 
 async function keyTtls(mostMs: number): Promise<KeyTtls> {
   const keys = (await command("KEYS", "*")) as string[];
   const read = keys.map(async (key) => ({ key, ttlMs: Number(await command("PTTL", key)) }));
-  // -2: it has expired meanwhile.
+  // PTTL returns -2 if the key expired after being listed.
   const present = (await Promise.all(read)).filter(({ ttlMs }) => ttlMs !== -2);
   const ttls = present.filter(({ key, ttlMs }) => ttlMs < 0 || !SERVICE_INDEX.test(key));
   return {

@@ -4,16 +4,14 @@ import { driftFree } from "../../packages/sdk/core/clock.ts";
 import { anyOf, between, codeAmong, givesUp, type Names } from "./cycles.ts";
 import { EXCLUSIVE, type Holds, sharedNow } from "./exclusion.ts";
 
-/** A client of the HTTP API. */
 export interface HttpActor extends Names {
   readonly url: string;
   readonly token: string;
   readonly holds: Holds;
-  /** Called with each answer, such as `409 held` to `acquire`. */
+  /** Called with each response, such as `409 held` for `acquire`. */
   onAnswer(request: string, answer: string, ms: number): void;
 }
 
-/** An error response of the service. */
 class ProblemError extends Error {
   readonly code: string;
 
@@ -34,7 +32,7 @@ interface LeaseBody {
 }
 
 interface CountedLease extends LeaseBody {
-  /** Until when its holder may rely on it, by {@link sharedNow}. */
+  /** When the holder must stop relying on the lease, in {@link sharedNow} time. */
   readonly endsAt: number;
 }
 
@@ -46,7 +44,7 @@ interface AcquireBody {
 
 type HttpCycle = (me: HttpActor) => Promise<unknown>;
 
-/** Every use of the HTTP API, with its weight. */
+/** HTTP API usage patterns and their relative frequencies. */
 export const HTTP_CYCLES: Record<string, readonly [weight: number, cycle: HttpCycle]> = {
   "HTTP mutex": [8, (me) => hold(me, me.contended("mutex"), { ttlMs: 3000, waitMs: 5000 })],
   "HTTP fresh name": [6, (me) => hold(me, me.fresh("http"), { ttlMs: 10_000, waitMs: 0 })],
@@ -86,8 +84,8 @@ export const HTTP_CYCLES: Record<string, readonly [weight: number, cycle: HttpCy
 };
 
 /**
- * Errors that contention and faults of the database explain. `attempt-ended` answers a repeated request whose twin was
- * `unavailable`, since the service then withdraws the attempt.
+ * Errors that contention and database faults explain. A duplicate request gets `attempt-ended` if the other copy failed
+ * with `unavailable`, because the service then withdraws the attempt.
  */
 const EXPECTED = ["held", "unavailable", "lost", "attempt-ended"];
 
@@ -114,7 +112,7 @@ export async function work({ holds }: HttpActor, lease: CountedLease, forMs: num
   holds.add({ name: lease.name, ...EXCLUSIVE, fence: lease.fence, from, to });
 }
 
-/** Counts the lease as the manual says. `expiresAt` is too late by the time that the database's reply took. */
+/** Computes the lease's deadline as the manual recommends. `expiresAt` is late by the database's response latency. */
 export async function acquire(actor: HttpActor, name: string, body: AcquireBody, signal?: AbortSignal) {
   const sentAt = sharedNow();
   const lease: LeaseBody = (await post(actor, name, "acquire", body, signal)).lease;
@@ -134,7 +132,7 @@ function post(actor: HttpActor, name: string, verb: string, body: object, signal
   });
 }
 
-/** @param kind - What the report calls the request. */
+/** @param kind - The request's label in the report. */
 async function request({ url, token, onAnswer }: HttpActor, kind: string, path: string, init: RequestInit) {
   const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
   const sentAt = performance.now();

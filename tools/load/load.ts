@@ -10,9 +10,8 @@ import { compare } from "./timings.ts";
 
 export type LoadReport = Awaited<ReturnType<typeof load>>;
 
-/** Called during the run. */
 export interface Listener {
-  /** All processes run and the clients have started. */
+  /** Called once all processes and clients have started. */
   onStart?(processes: Processes): void | Promise<void>;
   onSample?(sample: Sample): void;
 }
@@ -20,10 +19,10 @@ export interface Listener {
 const SAMPLE_MS = 30_000;
 const LEAST_SAMPLES = 5;
 const COLLECT_MS = 1000;
-/** Holds that ended longer ago are not compared again. In a day there are a million. */
+/** Older holds aren't rechecked, because a day-long run produces a million. */
 const RECENT_MS = 5 * 60_000;
 
-/** @throws Error if a process dies; the signal's reason if it aborts. */
+/** @throws Error if a process dies, or the signal's reason on abort. */
 export async function load(options: LoadOptions, signal: AbortSignal, listener: Listener = {}) {
   await using stack = new AsyncDisposableStack();
   const processes = await startProcesses(options, stack, signal);
@@ -71,7 +70,7 @@ export async function load(options: LoadOptions, signal: AbortSignal, listener: 
     const after = await gateway.call("traffic");
     const rest = await comeToRest(processes, options, signal);
     await collectHolds();
-    /** While the clients worked. */
+    /** Traffic while the clients were running. */
     const database = { requests: after.requests - before.requests, hit: after.hit - before.hit };
     return { rates, rest, database };
   };
@@ -83,14 +82,14 @@ export async function load(options: LoadOptions, signal: AbortSignal, listener: 
   return {
     options,
     conditions: conditions(),
-    /** The service beside the bare handler; empty without `--compare`. */
+    /** The service compared with the baseline handler. Empty without `--compare`. */
     rates,
-    /** HTTP requests by kind, and answers by status and error code. */
+    /** HTTP requests by kind, and responses by status and error code. */
     requests: http?.requests ?? {},
     answers: http?.answers ?? {},
     database,
     samples,
-    /** After all clients had stopped. */
+    /** Sampled after all clients stopped. */
     atRest: end.sample,
     rest,
     trends,

@@ -1,20 +1,20 @@
 import type { Sample } from "./sample.ts";
 
-/** `given back`: it grew, but at rest it was no higher than after the first minutes. */
+/** `given back` means memory grew under load but, once idle, was no higher than after warm-up. */
 type MemoryVerdict = Verdict | "given back";
 
-/** The trend of one figure of one process, over the second half of the run. Bytes. */
+/** One process's trend for one metric over the second half of the run, in bytes. */
 export interface MemoryTrend extends Omit<Trend, "verdict"> {
   readonly process: string;
   readonly metric: Metric;
-  /** Per hour. */
+  /** Allowed growth per hour. */
   readonly limit: number;
-  /** Whether growth is a problem of this project. */
+  /** Whether growth indicates a problem in Holdfast. */
   readonly counts: boolean;
   readonly verdict: MemoryVerdict;
 }
 
-/** `heap`: JavaScript's memory after a garbage collection, including buffers outside the heap. */
+/** `heap` is JavaScript memory after garbage collection, including off-heap buffers. */
 type Metric = "heap" | "RSS" | "used memory";
 
 type Read = (sample: Sample) => number | undefined;
@@ -23,19 +23,18 @@ export const MB = 1_048_576;
 export const megabytes = (bytes = Number.NaN): string =>
   Number.isNaN(bytes) ? "–" : (bytes / MB).toFixed(1);
 const HEAP_LIMIT = MB;
-/** Resident memory varies with the garbage collector, which takes more while nobody else needs it. */
+/** RSS fluctuates because the garbage collector takes more memory when it's available. */
 const RSS_LIMIT = 10 * MB;
-/** Until then, keys, compiled code and caches still grow to their normal size. */
+/** Warm-up time for keys, compiled code, and caches to reach their normal size. */
 export const SETTLED_AFTER_MINUTES = 5;
 
 /**
- * These do not count: the HTTP clients; the resident memory of workerd, which grows with every request of any Worker;
- * the resident memory of the engine, which no garbage collection returns. The heap of the service's isolate and the
- * memory that the engine reports do count.
+ * Ignores growth in the HTTP clients, workerd's RSS (which grows with every request to any Worker), and the engine's
+ * RSS (which garbage collection never returns). The service's heap and the engine's reported memory are still checked.
  */
 const IGNORED = /^http |^(workerd|engine) RSS$/;
 
-/** Nothing for a run that is too short to settle in its first half. */
+/** Returns no trends if warm-up takes more than half the run. */
 export function memoryTrends(samples: readonly Sample[], atRest: Sample): MemoryTrend[] {
   const end = samples.at(-1)?.minutes ?? 0;
   if (end / 2 < SETTLED_AFTER_MINUTES) return [];
@@ -83,19 +82,19 @@ function isAtMost(value = Number.POSITIVE_INFINITY, other = 0): boolean {
   return value <= other;
 }
 
-/** The line through measurements, by least squares. */
+/** A least-squares fit. */
 export interface Trend {
   readonly mean: number;
   /** Per hour. */
   readonly slope: number;
-  /** Half the width of the slope's 95 % confidence interval. `Infinity` for fewer than ten points. */
+  /** Half-width of the slope's 95% confidence interval. `Infinity` for fewer than ten points. */
   readonly margin: number;
   readonly verdict: Verdict;
 }
 
 /**
- * `growing` if the slope's whole 95 % confidence interval is above the limit, `flat` if all of it is below. `unclear`
- * otherwise: the run was too short, or the figure varies too much.
+ * `growing` if the slope's entire 95% confidence interval is above the limit, `flat` if it's entirely below, and
+ * otherwise `unclear` (the run was too short or the metric too noisy).
  */
 export type Verdict = "flat" | "growing" | "unclear";
 
@@ -104,12 +103,12 @@ export interface Point {
   readonly value: number;
 }
 
-/** A run of ten minutes has ten points. With more of them, the interval is a little wider than 95 %. */
+/** A ten-minute run has ten points. With more points, the confidence level is slightly above 95%. */
 const LEAST_POINTS = 10;
-/** The 97.5 % quantile of Student's t for ten points, which leave eight degrees of freedom. */
+/** The 97.5% quantile of Student's t for ten points (eight degrees of freedom). */
 const STUDENT_T = 2.306;
 
-/** @param limit - The slope, per hour, above which a figure grows. */
+/** @param limit - The hourly slope above which a metric is considered growing. */
 export function trend(points: readonly Point[], limit: number): Trend {
   const count = points.length;
   const mean = average(points.map(({ value }) => value));

@@ -1,29 +1,28 @@
 import { parseArgs } from "node:util";
 
 export interface LoadOptions {
-  /** Which of the two commands this is. It selects the defaults and the section of the page. */
+  /** Selects the defaults and the docs section to update. */
   readonly command: "load" | "soak";
   readonly minutes: number;
   readonly clients: number;
-  /** The share of the clients that use the SDK, from 0 to 1. */
+  /** The fraction of clients that use the SDK, from 0 to 1. */
   readonly sdk: number;
-  /** Cycles started per second, by all clients together. */
+  /** Cycles started per second across all clients. */
   readonly rate: number;
   readonly faults: number;
   readonly redisServer: boolean;
   readonly compare: boolean;
   readonly history: boolean;
   readonly drain: boolean;
-  /** Where all figures are written, as JSON. */
+  /** Path of the JSON report. */
   readonly report: string;
-  /** The page whose results are replaced. */
+  /** The docs page to update with the results. */
   readonly page: string | undefined;
 }
 
 type Numeric = readonly [load: number, soak: number, what: string, least: number, most: number];
 type Switch = readonly [load: boolean, soak: boolean, what: string];
 
-/** The defaults of both commands, the meaning, and the limits. */
 const NUMBERS = {
   minutes: [1, 30, "how long the clients work", 0.05, 1440],
   clients: [200, 200, "how many clients there are", 1, 2000],
@@ -64,7 +63,7 @@ Exit code: 0 if no problem was found, 1 if one was, 2 for an invalid option, 130
 when interrupted.
 `;
 
-/** @throws Error that names the invalid option. */
+/** @throws Error naming the invalid option. */
 export function readOptions(args: readonly string[]): LoadOptions | "help" {
   const text = { type: "string" } as const;
   const yes = { type: "boolean" } as const;
@@ -75,7 +74,7 @@ export function readOptions(args: readonly string[]): LoadOptions | "help" {
       ...{ minutes: text, clients: text, sdk: text, rate: text, faults: text },
       ...{ compare: yes, history: yes, drain: yes, "redis-server": yes },
       ...{ soak: yes, docs: yes, help: yes },
-      // Deprecated: `--minutes`, `--rate` and `--docs` are enough.
+      // Deprecated in favor of `--minutes`, `--rate`, and `--docs`.
       ...{ seconds: text, pause: text, report: text, page: text },
     },
   });

@@ -1,14 +1,14 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 
-/** What a process reports of itself. Sizes in bytes, after a full garbage collection. */
+/** A process's self-reported memory in bytes, after a full garbage collection. */
 export interface OwnMemory {
   readonly heapUsed: number;
-  /** Outside the heap: buffers, and what native code keeps for JavaScript. */
+  /** Off-heap memory: buffers and native allocations tied to JavaScript objects. */
   readonly external: number;
 }
 
 export async function ownMemory(): Promise<OwnMemory> {
-  // Twice, since objects with a finalizer are only freed by the second collection.
+  // Collect twice, because objects with finalizers survive the first collection.
   globalThis.gc?.();
   await nextTurn();
   globalThis.gc?.();

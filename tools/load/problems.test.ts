@@ -60,7 +60,7 @@ it.each<[string, Partial<Findings>, RegExp]>([
   expect(problems({ ...clean, ...found }).join("\n")).toMatch(text);
 });
 
-/** A sample of a run in which the SDK's memory grows by this much per hour. */
+/** Builds a sample in which the SDK's memory grows at the given hourly rates. */
 function sample(minutes: number, heapPerHour: number, rssPerHour = 0): Sample {
   return {
     minutes,
@@ -112,7 +112,7 @@ it("gives no verdict on memory for a run that is too short to settle", () => {
   expect(trendsOf(2 * SETTLED_AFTER_MINUTES, 100 * MB)).not.toEqual([]);
 });
 
-/** One measurement a minute, with noise that has no trend. */
+/** One measurement per minute, with trendless noise. */
 function measured(minutes: number, perHour: number, noise: number) {
   return Array.from({ length: minutes }, (_, minute) => ({
     hours: minute / 60,
@@ -125,7 +125,7 @@ describe("a trend", () => {
     const exact = trend(measured(10, 6, 0), 1);
     expect(exact.slope).toBeCloseTo(6, 9);
     expect(exact.margin).toBeCloseTo(0, 6);
-    // Residuals of ±1 at x = 0..9 leave a standard error of sqrt(10 / 8 / 82.5) a minute.
+    // Residuals of ±1 at x = 0..9 give a standard error of sqrt(10 / 8 / 82.5) per minute.
     const varied = trend(measured(10, 0, 1), 1);
     expect(varied.margin).toBeCloseTo(60 * 2.306 * Math.sqrt(10 / 8 / 82.5), 0);
   });

@@ -3,22 +3,21 @@ import type { Activity, ClientsFigures } from "./clients-host.ts";
 import { MB, type MemoryTrend, megabytes } from "./memory-trends.ts";
 import type { Processes } from "./processes.ts";
 
-/** What a run is judged by. */
+/** The measurements that determine whether a run passes. */
 export interface Findings {
   readonly trends: readonly MemoryTrend[];
-  /** The heap of the service's isolate, in bytes: in the first sample under load, and at rest. */
+  /** The service's heap size in bytes, at the first sample under load and once idle. */
   readonly serviceHeap: { readonly early: number | undefined; readonly atRest: number | undefined };
   readonly rest: Awaited<ReturnType<typeof comeToRest>>;
-  /** Two holders at once, or a fencing token that did not increase. */
+  /** Overlapping holders, or fencing tokens that didn't increase. */
   readonly violations: readonly string[];
   readonly clients: readonly Pick<ClientsFigures, "unexpected" | "errors" | "taken">[];
   readonly cycles: number;
 }
 
-/** How much the service's heap may grow for good: compiled code and bounded caches. */
+/** Allowed permanent growth of the service's heap, for compiled code and bounded caches. */
 const SERVICE_HEAP_LIMIT = 3 * MB;
 
-/** Describes each problem; empty if there is none. */
 export function problems(findings: Findings): string[] {
   const { trends, serviceHeap, rest, violations, clients, cycles } = findings;
   const found: string[] = [];
@@ -52,20 +51,20 @@ export function problems(findings: Findings): string[] {
   return found;
 }
 
-/** Every cycle has timed out long before. */
+/** Far longer than any cycle's own timeout. */
 const CYCLES_TIMEOUT_MS = 60_000;
-/** The longest lease, its claim and retries, and the time that `fetch` keeps unused sockets. */
+/** Covers the longest lease, its claim window and retries, and `fetch`'s idle socket timeout. */
 const IDLE_TIMEOUT_MS = 45_000;
 /**
- * The longest TTL that a key may have: the queue of a lease of 10 s is kept for 120 s, and both are in a record that
- * lasts 60 s longer each.
+ * The longest TTL allowed on a key: a 10 s lease, 120 s for its queue, 60 s of record retention, and 60 s of slack (see
+ * `lifetimes.lua`).
  */
 export const MAX_TTL_MS = 250_000;
 /** How long the engine may take to delete an expired key. */
 const EXPIRY_DELAY_MS = 10_000;
 const POLL_MS = 250;
 
-/** Stops all clients, and waits until they are idle; with `drain`, also until the last key has expired. */
+/** Stops all clients and waits until they're idle. With `drain`, also waits for every key to expire. */
 export async function comeToRest(
   { clients, gateway }: Processes,
   { drain, history }: { readonly drain: boolean; readonly history: boolean },
@@ -90,7 +89,7 @@ export async function comeToRest(
   );
   const idleAfterMs = performance.now() - stopped;
 
-  // The history is kept for days, so with it only keys without any TTL are found.
+  // History is kept for days, so when it's enabled, only flag keys with no TTL.
   const ttls = await gateway.call("keyTtls", history ? Number.MAX_SAFE_INTEGER : MAX_TTL_MS);
   const isOver = ({ keys }: { readonly keys: number }) => keys === 0;
   const emptied =
@@ -103,12 +102,12 @@ export async function comeToRest(
         )
       : undefined;
   return {
-    /** The kinds of the cycles that still ran a minute later. */
+    /** Kinds of cycles still running a minute after the stop. */
     unfinished: unfinished.flat(),
     ...remaining,
     idleAfterMs,
     ttls,
-    /** Keys left after the longest TTL, and when that was; undefined if the run did not wait for it. */
+    /** Keys remaining after the longest TTL. This and `emptyAfterMs` are undefined if the run didn't wait. */
     keysLeft: emptied?.keys,
     emptyAfterMs: emptied && performance.now() - stopped,
   };
@@ -118,7 +117,7 @@ function isActive({ timers, resources }: Activity): boolean {
   return timers > 0 || Object.keys(resources).length > 0;
 }
 
-/** Reads until `done` or the timeout. Answers what it read last. */
+/** Polls until `done` or the timeout, and returns the last value. */
 async function poll<T>(
   read: () => Promise<T>,
   done: (value: T) => boolean,

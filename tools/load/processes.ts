@@ -13,7 +13,7 @@ export const TOKEN = "load-token-0123456789abcdef";
 
 export type Processes = Awaited<ReturnType<typeof startProcesses>>;
 
-/** Starts gateway, service and idle clients. `stack` stops them. */
+/** Starts the gateway, the service, and idle clients. Disposing `stack` stops them. */
 export async function startProcesses(
   options: Pick<LoadOptions, "clients" | "history" | "rate" | "redisServer" | "sdk">,
   stack: AsyncDisposableStack,
@@ -55,16 +55,16 @@ export async function startProcesses(
     gateway,
     gatewayUrl,
     service,
-    /** By name: `sdk` and `http`. */
+    /** Keyed by `sdk` and `http`. */
     clients: hosts,
-    /** The process ids by name, with `gateway`, `engine` and `workerd`. */
+    /** Process IDs by name, including `gateway`, `engine`, and `workerd`. */
     pids: {
       ...Object.fromEntries([...hosts].map(([name, { pid }]) => [name, pid])),
       gateway: gateway.pid,
       ...(engine !== undefined && { engine }),
       workerd: service.pid,
     } as Readonly<Record<string, number>>,
-    /** Rejects when one of them ends. */
+    /** Rejects when one of the processes exits. */
     failure,
   };
 }
@@ -74,8 +74,8 @@ function embeddedEngine(gatewayPid: number): number | undefined {
 }
 
 /**
- * The deployed service and, as its baseline, a handler that makes one request to the database and nothing else, in one
- * isolate. The header `x-history` overrides HOLDFAST_HISTORY.
+ * Runs the deployed service and a baseline handler, which only makes one database request, in the same isolate. The
+ * `x-history` header overrides HOLDFAST_HISTORY.
  */
 const ENTRY = `
 import service from "./index.js";
@@ -111,7 +111,7 @@ async function startService(gatewayUrl: string, history: boolean) {
       UPSTASH_REDIS_REST_TOKEN: TOKEN,
       HOLDFAST_API_KEY: TOKEN,
       HOLDFAST_HISTORY: history ? "on" : "off",
-      // Printing a line per request would be measured, too.
+      // Per-request logging would skew the measurements.
       HOLDFAST_LOGS: "off",
     },
     inspectorPort,
@@ -119,9 +119,9 @@ async function startService(gatewayUrl: string, history: boolean) {
   const pid = descendants(process.pid).find(({ command }) => /workerd serve/.test(command))?.pid ?? 0;
   return {
     url: worker.url,
-    /** Of workerd. */
+    /** workerd's process ID. */
     pid,
-    /** The URL of the isolate's inspector. */
+    /** The isolate's inspector URL. */
     inspector: await inspectorAt(inspectorPort),
     [Symbol.asyncDispose]: () => worker.stop(),
   };

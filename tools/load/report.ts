@@ -5,7 +5,7 @@ import { MAX_TTL_MS } from "./problems.ts";
 import { type Sample, total } from "./sample.ts";
 import { CONCURRENCY } from "./timings.ts";
 
-/** The report as Markdown, for the terminal and the page. */
+/** Formats the report as Markdown for the terminal and docs. */
 export function reportText(report: LoadReport): string {
   return [
     clientsText(report),
@@ -19,7 +19,7 @@ export function reportText(report: LoadReport): string {
   ].join("\n\n");
 }
 
-/** One line for the terminal, during the run. */
+/** Formats a progress line for the terminal. */
 export function sampleLine(sample: Sample): string {
   const { minutes, processes, engine, violations } = sample;
   const memory = Object.entries(processes).map(

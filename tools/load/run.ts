@@ -7,9 +7,9 @@ import { load } from "./load.ts";
 import { type LoadOptions, readOptions, USAGE } from "./options.ts";
 import { reportText, sampleLine } from "./report.ts";
 
-// `npm run load` and `npm run load -- --soak`.
+// Entry point for `npm run load` and `npm run load -- --soak`.
 
-/** For starting, comparing, coming to rest and the longest TTL. A run that takes longer hangs. */
+/** Extra time for startup, comparison, going idle, and key expiration. A run that exceeds it has hung. */
 const OVERTIME_MS = 10 * 60_000;
 
 const ending = watchForEnd();

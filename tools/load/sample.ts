@@ -6,13 +6,13 @@ import type { EngineFigures } from "./gateway-host.ts";
 import type { OwnMemory } from "./own-memory.ts";
 import type { Processes } from "./processes.ts";
 
-/** One process at one moment, in bytes. Only processes of this program report their own memory. */
+/** A process's memory usage in bytes. Only this tool's processes report `OwnMemory`. */
 export interface ProcessFigures extends Partial<OwnMemory> {
-  /** Resident memory, as the operating system sees it. */
+  /** Resident memory, as reported by the OS. */
   readonly rss: number;
 }
 
-/** Everything at one moment of the run. Counts are totals since its start. */
+/** A snapshot of the run. Counts are cumulative. */
 export interface Sample {
   /** Since the clients started. */
   readonly minutes: number;
@@ -22,18 +22,18 @@ export interface Sample {
   readonly cycles: Readonly<Record<string, number>>;
   /** Failed cycles, by error code. */
   readonly errors: Readonly<Record<string, number>>;
-  /** Holds that were compared, and violations among them. */
+  /** Number of holds checked for violations. */
   readonly holds: number;
   readonly violations: number;
 }
 
-/** Also answers the clients' own figures, for the report. */
+/** Also returns each client process's statistics for the report. */
 export async function takeSample(
   { clients, gateway, service, pids }: Processes,
   compared: Pick<Sample, "holds" | "violations">,
   minutes: number,
 ): Promise<{ sample: Sample; clients: ClientsFigures[] }> {
-  // Resident memory comes first, since the other figures begin with a garbage collection.
+  // Read resident memory first, because the other measurements trigger garbage collection.
   const resident = Object.entries(pids).map(([name, pid]) => [name, residentMemory(name, pid)] as const);
   const [own, gatewayMemory, workerHeapUsed, engine] = await Promise.all([
     Promise.all([...clients].map(async ([name, host]) => [name, await host.call("figures")] as const)),
@@ -67,12 +67,12 @@ function sum(all: readonly Readonly<Record<string, number>>[]): Record<string, n
   return counts;
 }
 
-/** @throws Error if the process has ended. */
+/** @throws Error if the process has exited. */
 function residentMemory(name: string, pid: number): number {
   try {
     return 1024 * Number(execFileSync("ps", ["-o", "rss=", "-p", String(pid)], { encoding: "utf8" }));
   } catch (cause) {
-    // This is how ps says that it found no such process.
+    // ps exits silently with status 1 if the process doesn't exist.
     const { status, stderr } = cause as { status?: number; stderr?: string };
     if (status === 1 && !stderr) throw new Error(`the process ${name} (${pid}) has ended`, { cause });
     throw cause;
@@ -80,13 +80,13 @@ function residentMemory(name: string, pid: number): number {
 }
 
 const TIMEOUT_MS = 5000;
-/** An idle isolate answers its inspector only once it runs again, so requests keep it awake. */
+/** An idle isolate doesn't respond to its inspector, so periodic requests keep it awake. */
 const WAKE_EVERY_MS = 50;
 
 /**
- * The heap of a Worker's isolate after a garbage collection, in bytes. Undefined if its inspector does not answer.
+ * Returns a Worker's heap size in bytes after garbage collection, or undefined if its inspector doesn't respond.
  *
- * @param workerUrl - Any URL of the Worker.
+ * @param workerUrl - Any URL the Worker serves.
  */
 async function workerHeap(inspector: string, workerUrl: string): Promise<number | undefined> {
   const wake = () => fetch(workerUrl).then((response) => response.text());

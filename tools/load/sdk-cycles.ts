@@ -4,14 +4,14 @@ import { EXCLUSIVE, type Holds } from "./exclusion.ts";
 
 export interface Actor extends Names {
   readonly locks: Locks;
-  /** Another client, which takes over leases. */
+  /** A second client that takes over leases. */
   readonly other: Locks;
   readonly holds: Holds;
 }
 
 type SdkCycle = (me: Actor) => Promise<unknown>;
 
-/** Every use of the SDK, with its weight. */
+/** SDK usage patterns and their relative frequencies. */
 export const SDK_CYCLES: Record<string, readonly [weight: number, cycle: SdkCycle]> = {
   mutex: [20, (me) => me.holds.hold(me.locks.acquire(me.contended("mutex"), { ttlMs: 3000 }))],
   "mutex, fresh name": [15, (me) => me.holds.hold(me.locks.acquire(me.fresh("mutex")))],
@@ -87,7 +87,7 @@ export const SDK_CYCLES: Record<string, readonly [weight: number, cycle: SdkCycl
     },
   ],
 
-  // These leases end with their TTL.
+  // These leases are left to expire.
   "never released": [
     3,
     async ({ locks, holds, fresh, contended }) => {
@@ -126,7 +126,7 @@ export const SDK_CYCLES: Record<string, readonly [weight: number, cycle: SdkCycl
   "handed over": [
     2,
     async ({ locks, other, fresh }) => {
-      // The other client does not know how much of the TTL has passed, so it is long.
+      // Use a long TTL, because the adopting client doesn't know how much has elapsed.
       const lease = await locks.acquire(fresh("handed"), { ttlMs: 10_000 });
       const adopted = other.adopt(JSON.parse(JSON.stringify(lease)));
       await adopted.extend();

@@ -31,8 +31,8 @@ const ROUNDS = 4;
 const SLICE_MS = 2000;
 
 /**
- * Measures the bare handler, and the service with and without its history, in one isolate and without faults. They take
- * turns, so that other programs on the machine slow down all of them alike.
+ * Benchmarks the baseline handler and the service, with and without history, in one isolate and without faults. The
+ * variants alternate so background load affects them equally.
  */
 export async function compare(url: string, key: string, signal: AbortSignal) {
   const post = async (path: string, body: object, history = "on") => {
@@ -56,7 +56,7 @@ export async function compare(url: string, key: string, signal: AbortSignal) {
   for (let round = 0; round <= ROUNDS; round++)
     for (const [what, send] of Object.entries(kinds)) {
       const times = await slice(send);
-      // The first round only warms up.
+      // Discard the warm-up round.
       if (round > 0) for (const ms of times) timings.add(what, ms);
     }
   return Object.entries(timings.summary()).map(([what, figures]) => ({
@@ -66,7 +66,7 @@ export async function compare(url: string, key: string, signal: AbortSignal) {
   }));
 }
 
-/** How long each request took, as many as fit into the time. */
+/** Sends requests for `SLICE_MS` and returns their latencies. */
 async function slice(send: () => Promise<void>): Promise<number[]> {
   const times: number[] = [];
   const end = performance.now() + SLICE_MS;

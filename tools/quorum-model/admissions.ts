@@ -19,7 +19,7 @@ import {
   WRITING,
 } from "./state.ts";
 
-// The steps of a node that loses its data, until it votes again. `waitOver` has the only assumption about time.
+// Models a node from data loss to readmission. `waitOver` contains the only timing assumption.
 
 export function admissions(state: State, rules: Rules, visit: Visit): void {
   const barred = state.nodes.findIndex(({ standing }) => standing !== VOTING);
@@ -51,8 +51,9 @@ function lose(state: State, n: number, rules: Rules, visit: Visit): void {
 }
 
 /**
- * A server that comes back with older data may have a vote again that it had dropped. With synchronous timing, only expired
- * tries can have lost a vote, so it can only keep the current one. The record is always empty: an older one is no worse.
+ * A node restored from stale data may regain a vote it had dropped. With synchronous timing, only expired tries can
+ * have lost a vote, so the node can only keep its current vote. Its record is always reset, because a stale record is
+ * no worse than an empty one.
  */
 function holdersAfterLoss({ nodes, tries }: State, n: number, rules: Rules): number[] {
   if (rules.comesBackWith === "nothing") return [FREE];
@@ -61,8 +62,8 @@ function holdersAfterLoss({ nodes, tries }: State, n: number, rules: Rules): num
 }
 
 /**
- * The longest TTL has passed since the loss. The assumption: a try that began before the loss can no longer count, and no
- * client relies on a vote that the node has forgotten.
+ * The longest TTL has passed since the data loss. Assumes that tries started before the loss can no longer become
+ * valid, and that no client relies on a vote the node lost.
  */
 function waitOver(state: State, n: number, rules: Rules, visit: Visit): void {
   if (nodeOf(state, n).standing !== BARRED) return;
@@ -77,7 +78,7 @@ function waitOver(state: State, n: number, rules: Rules, visit: Visit): void {
   visit({ kind: "wait over", attempt: ENDED, node: n, fence: 0, told: false }, next);
 }
 
-/** A client reads the mark of an established node. The node's clock, which is part of the mark, could only increase it. */
+/** A client reads an established node's mark. The real mark includes the node's clock, which could only increase it. */
 function read(state: State, barred: number, n: number, rules: Rules, visit: Visit): void {
   if (rules.minimum === "none") return;
   if (rules.readsAfterWait && nodeOf(state, barred).standing !== WAITED) return;

@@ -1,77 +1,81 @@
-// The settings of a search, and the rules of the protocol. A mutant is the protocol with one rule changed.
+// Search settings and protocol rules. See docs/maintainers/quorum-tokens.md for the terminology.
 
-/** The number of nodes. Three is the smallest number at which two majorities may share only one node. */
+/** Three is the smallest cluster in which two majorities can share only one node. */
 export const NODES = 3;
 const MAJORITY = 2;
 
 export interface Rules {
-  /** The number of clients that try at the same time. */
+  /** Number of concurrent clients. */
   clients: number;
-  /** How often a node loses its data. The next one does so only after the last one votes again. */
+  /** Number of data losses. Each happens only after the previously affected node is readmitted. */
   losses: number;
   /**
-   * Asynchronous: nodes may drop votes, and clients may pause, at any moment. Only the order of tokens is checked.
-   * Synchronous: clocks run within the drift, so no node drops a vote that a client still relies on. Exclusion is
-   * checked, too.
+   * Asynchronous: nodes can drop votes and clients can pause at any moment. Only token order is checked.
+   * Synchronous: clock drift is bounded, so no node drops a vote that a client still relies on. Mutual exclusion is
+   * also checked.
    */
   timing: "asynchronous" | "synchronous";
   /**
-   * Includes steps that cannot lead to new violations, since they only reduce what can follow: late messages of ended
-   * tries take a vote or increase a node's record; so does a vote whose reply is lost, until its write-back arrives; a
-   * node that is admitted later gives fewer votes; a mark that is read later is greater. The larger configurations leave
-   * these steps out.
+   * Includes steps that only restrict what can follow and so can't cause new violations. Larger configurations omit
+   * them:
+   * - Late messages from finished tries, which take a vote or raise a node's record.
+   * - Votes whose response is lost, which do the same until their write-back arrives.
+   * - Later readmission, which yields fewer votes.
+   * - Later mark reads, which yield higher marks.
    */
   thorough: boolean;
-  /** What is remembered: a past grant, to compare tokens, or a withdrawn try, to find orphaned votes. */
+  /** Whether to track a past grant (to compare tokens) or a withdrawn try (to find orphaned votes). */
   looksFor: "fences" | "orphans";
 
   /**
-   * The token that clients propose. Anything: clocks may show any time, and a node that refuses a proposal answers with a
-   * token of its own, so a vote may have any token that the node's record allows. The greatest: the client's clock is
-   * ahead of every token so far, and nodes accept what it proposes.
+   * The token that clients propose. With "anything", clocks are arbitrary and a node that rejects a proposal picks its
+   * own token, so a vote can carry any token the node's record allows. With "the greatest", the client's clock is ahead
+   * of every earlier token, so nodes accept its proposal.
    */
   proposes: "anything" | "the greatest";
   /**
-   * The proposals that a node accepts: those greater than its record. Mutants also accept an equal one, or any. Then they
-   * set the record to it, or keep a greater record although they answer with the proposal.
+   * Which proposals a node accepts. The protocol requires one above the node's record. Mutants also accept an equal
+   * proposal or any proposal, and either overwrite the record or keep a higher record while voting with the proposal.
    */
   takes: "above its record" | "equal to its record" | "any" | "any, and keeps its record";
-  /** Whether an uncontended grant must not need a write-back. */
+  /** Whether an uncontended grant must succeed without a write-back. */
   promisesOneRound: boolean;
   majority: number;
-  /** Whether the greatest token is written back to the nodes. */
+  /** Whether the highest token is written back to the nodes. */
   writesBack: boolean;
-  /** Whether the order of tokens is checked. */
+  /** Whether token order is checked. */
   promisesFences: boolean;
-  /** The number of nodes that must have the token before the grant counts. */
+  /** How many nodes must have the token before the grant is valid. */
   acknowledgements: number;
-  /** When a node accepts a write-back: from the try that has its vote, unless its record is greater; from that try; always. */
+  /**
+   * When a node accepts a write-back. Its "voter" is the try holding its vote, and "unless greater" rejects tokens
+   * below the node's record.
+   */
   raises: "from its voter, unless greater" | "from its voter" | "always";
-  /** Each try has its own owner, so that a late withdrawal does not affect the next try. */
+  /** Each try has its own owner, so a late withdrawal can't affect the next try. */
   ownerPerTry: boolean;
-  /** A node remembers withdrawn tries, and refuses their late requests. */
+  /** A node tracks withdrawn tries and rejects their late requests. */
   forbids: boolean;
-  /** A node keeps its record after it drops a vote. */
+  /** A node keeps its record after dropping a vote. */
   keepsRecord: boolean;
-  /** A node that lost its data does not vote until it is admitted again. */
+  /** A node that lost its data can't vote until it's readmitted. */
   barsAfterLoss: boolean;
-  /** What a node has after a loss: nothing, or an earlier state. */
   comesBackWith: "nothing" | "older data";
-  /** Such a node accepts write-backs before it is admitted. */
+  /** A node that lost its data accepts write-backs before readmission. */
   raisesWhileBarred: boolean;
-  /** It is admitted only when no try from before the loss can still count. */
+  /** Readmission waits until no try from before the loss can become valid. */
   waits: boolean;
-  /** The marks of the other nodes are read after that wait. */
+  /** Other nodes' marks are read only after the readmission wait. */
   readsAfterWait: boolean;
-  /** How many marks are read. */
+  /** Number of marks read for readmission. */
   marksAsked: number;
-  /** The tokens of an admitted node must be greater than the marks, may equal them, or are not limited. */
+  /** Whether a readmitted node's tokens must exceed the marks, may equal them, or are unrestricted. */
   minimum: "passed" | "reached" | "none";
-  /** A node's mark: the greatest token that it ever had, or the greatest one that was written back. */
+  /** Whether a node's mark is the highest token it ever had or the highest one written back. */
   mark: "every fence" | "written back";
   /** A node's mark includes its own minimum token. */
   marksMinimum: boolean;
-  /** An admission is valid for one loss. A late one has no effect after the next loss. */
+  /** A readmission applies to one data loss and is ignored if it arrives after the next. */
   admitsByEpoch: boolean;
 }
 
@@ -109,11 +113,11 @@ type Size = "quick" | "full" | "long";
 export interface Configuration {
   title: string;
   rules: Rules;
-  /** When it runs: in every test run, with `npm run model`, or only with `npm run model -- --long`. */
+  /** Runs in every test run (quick), with `npm run model` (full), or only with `npm run model -- --long`. */
   size: Size;
 }
 
-/** Without contention, a grant takes one round. Late messages of ended tries are allowed. */
+/** An uncontended grant takes one round, even with late messages from finished tries. */
 const ONE_ROUND: Partial<Rules> = {
   clients: 1,
   thorough: true,
@@ -121,7 +125,7 @@ const ONE_ROUND: Partial<Rules> = {
   promisesOneRound: true,
 };
 
-/** The protocol with all its rules. Tries, messages and repetitions are not limited. */
+/** The unmodified protocol, with unlimited tries, messages, and duplicates. */
 export const CONFIGURATIONS: readonly Configuration[] = [
   of("1 client at a time, every step", { clients: 1, thorough: true }, "quick"),
   of(
@@ -162,7 +166,7 @@ function of(title: string, changed: Partial<Rules>, size: Size): Configuration {
 
 export type Mutant = Omit<Configuration, "size">;
 
-/** The protocol without one of its rules. The search must find a violation. */
+/** Each mutant breaks one protocol rule, so the search must find a violation. */
 export const MUTANTS: readonly Mutant[] = [
   mutant("a majority has one node too few: order", { majority: 1, acknowledgements: 1 }),
   mutant("a majority has one node too few: exclusion", {

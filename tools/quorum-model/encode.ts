@@ -13,8 +13,8 @@ const ORDERS = [
 const MOST_FENCES = 15;
 
 /**
- * Encodes a state in a few characters of 16 bits. States get the same code if they differ only in the order of nodes, clients
- * and tries, or in the distance between tokens. Without that, the search would not end.
+ * Encodes a state as a few 16-bit characters. States share an encoding if they differ only in the order of nodes,
+ * clients, and tries, or in the gaps between tokens. Otherwise, the search wouldn't terminate.
  */
 export function encode(state: State): string {
   const known = fencesOf(state);
@@ -48,7 +48,7 @@ export function encode(state: State): string {
   let least = "";
   for (const [x, y, z] of ORDERS) {
     const [a = "", b = "", c = ""] = [nodes[x], nodes[y], nodes[z]];
-    // Several orders are compared only for equal nodes.
+    // Only consider sorted orders. There are multiple only when nodes are equal.
     if (a > b || b > c) continue;
     const codes = tries.map(({ own, atNodes }) =>
       String.fromCharCode(own, atNodes[x] ?? 0, atNodes[y] ?? 0, atNodes[z] ?? 0),
@@ -59,12 +59,12 @@ export function encode(state: State): string {
   return least + String.fromCharCode(bound(known, state.greatestMark), state.losses, state.gaveUp ? 1 : 0);
 }
 
-/** The position of a token in the order of all, doubled to leave room for those in between. */
+/** A token's sorted position, doubled to leave room for values in between. */
 const rank = (known: number[], fence: number): number => 2 * (known.indexOf(fence) + 1);
 
 /**
- * The position of a node's token: that of the greatest known one that it reaches, plus 1 if it is greater. The distance
- * does not matter, since clocks may make the next token as great as they like.
+ * Returns the rank of the highest known token at or below `value`, plus 1 if `value` exceeds it. The distance is
+ * irrelevant, because clocks can make the next token arbitrarily high.
  */
 function bound(known: number[], value: number): number {
   let at = known.length;

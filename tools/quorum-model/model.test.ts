@@ -35,8 +35,8 @@ describe("the quorum's protocol", () => {
   );
 });
 
-// If equivalent states had different encodings, the search would only take longer. If different states had the same
-// encoding, it would miss some.
+// Encoding equivalent states differently would only slow the search. Encoding distinct states identically would make it
+// miss some.
 
 const RULES = { ...PROTOCOL, losses: 1, thorough: true };
 const TRIES = RULES.clients + 1;
@@ -54,7 +54,6 @@ function walk(choices: number[]): State {
   return state;
 }
 
-/** The same state with its nodes and tries in another order. */
 function reordered(state: State, nodes: number[], tries: number[]): State {
   const { nodes: oldNodes, tries: oldTries, ...rest } = copy(state);
   const moved = (set: number) => nodes.reduce((bits, from, to) => bits | (((set >> from) & 1) << to), 0);

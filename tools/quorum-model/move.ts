@@ -14,11 +14,11 @@ export interface Move {
     | "wait over"
     | "read"
     | "admit";
-  /** The try, or ENDED. */
+  /** The try's index, or ENDED. */
   attempt: number;
   node: number;
   fence: number;
-  /** For a vote or write-back: the client gets the reply. For a grant: it is remembered. For an admission: it is late. */
+  /** Whether the client gets the response (vote or write-back), the grant is tracked, or the readmission is late. */
   told: boolean;
 }
 

@@ -20,11 +20,11 @@ import {
   WRITING,
 } from "./state.ts";
 
-// A message may arrive at any later time, repeatedly, or never. So messages are not part of the state: a message can be
-// delivered as soon as the phase of its sender implies that it was sent. Whether a reply will arrive is decided when the
-// node sends it. A client that stops, pauses or crashes makes no further step. All ended tries share one id, ENDED.
+// Messages can be delayed, duplicated, or lost, so the state doesn't store them. A message is deliverable once its
+// sender's phase implies it was sent. Whether a response arrives is decided when the node sends it. A stopped, paused,
+// or crashed client takes no more steps. All finished tries share the ID ENDED.
 
-/** Visits every state that one step can lead to. */
+/** Visits every state reachable in one step. */
 export function successors(state: State, rules: Rules, visit: Visit): void {
   if (rules.losses > 0) {
     admissions(state, rules, visit);
@@ -49,7 +49,7 @@ export function successors(state: State, rules: Rules, visit: Visit): void {
   }
 }
 
-// The steps of a client: it begins a try, decides its token, gets the lease, and ends.
+// Client steps: start a try, choose its token, acquire the lease, and finish.
 
 function begin(state: State, rules: Rules, visit: Visit): void {
   const attempt = state.tries.findIndex(({ phase }) => phase === UNUSED);
@@ -64,7 +64,7 @@ function begin(state: State, rules: Rules, visit: Visit): void {
   visit({ kind: "begin", attempt, node: -1, fence: 0, told: begun.again }, next);
 }
 
-/** A majority has voted. The greatest of their tokens is the one of the lease. */
+/** Once a majority has voted, their highest token becomes the lease's token. */
 function fix(state: State, t: number, rules: Rules, visit: Visit): void {
   const { phase, heard, fence } = tryOf(state, t);
   if (phase !== ASKING || bits(heard) < rules.majority) return;
@@ -75,7 +75,7 @@ function fix(state: State, t: number, rules: Rules, visit: Visit): void {
   visit({ kind: "fix", attempt: t, node: -1, fence, told: false }, next);
 }
 
-/** The grant counts: enough nodes have its token, and it has not expired by the client's clock. */
+/** The grant becomes valid once enough nodes have its token, unless it expired by the client's clock. */
 function count(state: State, t: number, rules: Rules, visit: Visit): void {
   const { phase, fence, standing } = tryOf(state, t);
   if (phase !== WRITING) return;
@@ -88,7 +88,7 @@ function count(state: State, t: number, rules: Rules, visit: Visit): void {
   counted.old = false;
   counted.again = false;
   counted.after = 0;
-  // Without assumptions about clocks, it makes no difference to others how long a client relies on its lease.
+  // Without clock assumptions, how long a client relies on its lease doesn't affect other clients.
   if (synchronous) visit({ kind: "count", attempt: t, node: -1, fence, told: false }, next);
   else end(next, t, rules, visit, "count");
 }
@@ -106,7 +106,7 @@ function end(state: State, t: number, rules: Rules, visit: Visit, kind: "end" | 
   );
 }
 
-/** Remembers one grant, or one withdrawn try, to compare it with what follows. */
+/** Tracks one grant or withdrawn try for comparison with later steps. */
 function remember(state: State, t: number, rules: Rules, keep: (next: State) => void): void {
   if (state.tries.some(({ phase }) => phase === COUNTED || phase === WITHDRAWN)) return;
   const { phase } = tryOf(state, t);

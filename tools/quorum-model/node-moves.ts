@@ -17,9 +17,9 @@ import {
   WRITING,
 } from "./state.ts";
 
-// The steps of a node: it receives requests, and votes expire.
+// Node steps: handling requests and expiring votes.
 
-/** A node receives a request for its vote, possibly a repeated one. */
+/** A node receives a vote request, possibly a duplicate. */
 export function vote(state: State, t: number, n: number, rules: Rules, visit: Visit): void {
   const { phase, heard, withdrawn } = tryOf(state, t);
   const node = nodeOf(state, n);
@@ -27,7 +27,7 @@ export function vote(state: State, t: number, n: number, rules: Rules, visit: Vi
   if (phase !== ASKING && phase !== WRITING && phase !== WITHDRAWN) return;
   if (phase === WITHDRAWN && rules.forbids && withdrawn & (1 << n)) return;
   const asks = phase === ASKING && !(heard & (1 << n));
-  // With synchronous timing, a vote that arrives after the token was decided still counts for the duration of the lease.
+  // With synchronous timing, a vote that arrives after the token is chosen still counts toward the lease's duration.
   const confirms = rules.timing === "synchronous" && (asks || phase === WRITING);
   const give = (fence: number, told: boolean) => {
     const next = copy(state);
@@ -40,14 +40,14 @@ export function vote(state: State, t: number, n: number, rules: Rules, visit: Vi
   };
   const known = fencesOf(state);
   const least = leastProposal(node, known);
-  // A vote whose reply is lost only matters if a write-back follows. It is modelled right before that.
+  // A vote whose response is lost only matters if a write-back follows, so it's modeled just before the write-back.
   const canRaise = phase === WRITING && (rules.raises === "from its voter" || least <= tryOf(state, t).fence);
   if (rules.thorough || phase === WITHDRAWN || canRaise) give(least, false);
   if (!asks) {
     if (confirms) give(least, true);
     return;
   }
-  // A token below the greatest one so far has no more effect than the smallest possible one.
+  // All tokens below the highest so far are equivalent, so only explore the smallest.
   const { fence: greatest } = tryOf(state, t);
   const bound = Math.max(node.record, node.minimum);
   if (rules.proposes === "the greatest" && greatest > bound) {
@@ -64,7 +64,7 @@ export function vote(state: State, t: number, n: number, rules: Rules, visit: Vi
     give(node.minimum, true);
 }
 
-/** The client receives a vote with a token. The nodes that voted with the greatest token have it from then on. */
+/** The client receives a vote. Only nodes that voted with the highest token are recorded as having the try's token. */
 function hear(next: State, t: number, n: number, proposal: number): void {
   const attempt = tryOf(next, t);
   attempt.heard |= 1 << n;
@@ -75,7 +75,7 @@ function hear(next: State, t: number, n: number, proposal: number): void {
   nodeOf(next, n).fenced.push(t);
 }
 
-/** A node receives a late request of an ended try. */
+/** A node receives a late request from a finished try. */
 export function voteOfEnded(state: State, n: number, visit: Visit): void {
   const node = nodeOf(state, n);
   if (node.standing !== VOTING || node.holder !== FREE) return;
@@ -94,7 +94,7 @@ export function expire(state: State, n: number, rules: Rules, visit: Visit): voi
   drop(next, n, rules);
   if (t !== ENDED && rules.timing === "synchronous") {
     const { phase } = tryOf(next, t);
-    // The client counts from before its request, so a try that has no grant yet has expired, too.
+    // The client measures the TTL from before its request, so a try without a grant has also expired.
     if (phase === ASKING || phase === WRITING) forget(next, t, rules);
     if (phase === HOLDING && !canDoWithout(tryOf(next, t), n, rules)) return;
   }
@@ -113,7 +113,7 @@ export function withdraw(state: State, t: number, n: number, rules: Rules, visit
   visit({ kind: "withdraw", attempt: mistaken ? ENDED : t, node: n, fence: 0, told: false }, next);
 }
 
-/** A node receives a write-back. If the acknowledgement is lost, the client makes no use of it. */
+/** A node receives a write-back. A lost acknowledgment is modeled as the client ignoring it. */
 export function raise(state: State, t: number, n: number, rules: Rules, visit: Visit): void {
   const { phase, fence } = tryOf(state, t);
   const node = nodeOf(state, n);
@@ -132,7 +132,7 @@ export function raise(state: State, t: number, n: number, rules: Rules, visit: V
   visit({ kind: "raise", attempt: t, node: n, fence, told: acknowledged }, next);
 }
 
-/** A node receives a late write-back of an ended try, with any token that an earlier clock could have produced. */
+/** A node receives a finished try's late write-back, with any token an earlier clock could have produced. */
 export function raiseOfEnded(state: State, n: number, rules: Rules, visit: Visit): void {
   const { holder, record, standing } = nodeOf(state, n);
   if (standing !== VOTING || holder !== ENDED || !rules.writesBack) return;

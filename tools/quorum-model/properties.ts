@@ -2,7 +2,7 @@ import type { Rules } from "./configurations.ts";
 import type { Move } from "./move.ts";
 import { HOLDING, isActive, isCounted, type Node, type State, tryOf } from "./state.ts";
 
-// What must hold in every state. Only three kinds of steps can lead to a violation: a grant, a vote and a decided token.
+// The protocol's invariants. Only granting, voting, and choosing a token can violate them.
 
 export type Property =
   | "the same token twice"
@@ -13,7 +13,7 @@ export type Property =
   | "a vote for a withdrawn try"
   | "a second round without contention";
 
-/** The property that this step violates. The search ends with the first violation. */
+/** Returns the property this step violates, if any. The search stops at the first violation. */
 export function violated(state: State, { kind, attempt, node }: Move, rules: Rules): Property | undefined {
   if (kind === "vote" && attempt >= 0 && tryOf(state, attempt).withdrawn & (1 << node))
     return "a vote for a withdrawn try";
@@ -48,7 +48,7 @@ function violatedByGrant(state: State, t: number, rules: Rules): Property | unde
   return undefined;
 }
 
-/** The tokens that a grant has or may get, without duplicates, in ascending order. */
+/** Returns the distinct tokens that grants have or may get, in ascending order. */
 export function fencesOf({ tries }: State): number[] {
   const known: number[] = [];
   for (const { fence, after } of tries) {
@@ -65,7 +65,7 @@ function insert(known: number[], fence: number): void {
   known.splice(at, 0, fence);
 }
 
-/** One token for each possible order relative to the known ones: every known token, and one in each gap. Only those above the bound. */
+/** Returns a token above `bound` for every possible ordering: each known token, and one in each gap between them. */
 export function fencesBeyond(state: State, known: number[], bound: number): number[] {
   const bounds = [state.greatestMark];
   for (const { record, minimum, mark, lateAdmission } of state.nodes)
@@ -76,7 +76,7 @@ export function fencesBeyond(state: State, known: number[], bound: number): numb
     const above = known[i + 1] ?? Math.max(fence, ...bounds) + 4;
     if (fence > bound) beyond.push(fence);
     if (above <= bound) continue;
-    // A new token in a gap is greater than the nodes' tokens in the same gap.
+    // Place the new token above any node's token in the same gap.
     let base = fence;
     for (const other of bounds) if (other > base && other < above) base = other;
     beyond.push((base + above) / 2);
@@ -90,14 +90,14 @@ export function beyondAll({ nodes, tries, greatestMark }: State): number {
   return Math.max(greatestMark, ...fences, ...tries.map(({ fence }) => fence)) + 4;
 }
 
-/** The proposal of the active client. All late messages have earlier, smaller ones. */
+/** Returns the active client's proposal. All late messages carry earlier, smaller proposals. */
 export function newestProposal({ tries }: State): number {
   return tries.find(isActive)?.fence ?? Number.POSITIVE_INFINITY;
 }
 
 /**
- * The smallest token that a node can vote with. If the reply is lost, the token only increases the node's record. Every
- * state that a greater one leads to can then be reached with the smallest one, too.
+ * Returns the smallest token a node can vote with. If the response is lost, the token only raises the node's record, so
+ * the smallest token reaches every state that a higher one could.
  */
 export function leastProposal({ record, minimum }: Node, known: number[]): number {
   const base = Math.max(record, minimum);

@@ -1,9 +1,9 @@
 import { CONFIGURATIONS, MUTANTS } from "./configurations.ts";
 import { search, story } from "./search.ts";
 
-// `npm run model` visits every state that the quorum's protocol can reach on three nodes, and shows which violation is
-// possible without each rule. `--quick` leaves out the large configurations, `--long` adds the largest, which take minutes,
-// and `--traces` prints the steps to each violation.
+// `npm run model` explores every reachable state of the quorum protocol on three nodes and shows the violation that
+// each rule prevents. `--quick` skips the large configurations, `--long` adds the largest (which take minutes), and
+// `--traces` prints the steps to each violation.
 
 const given = (option: string) => process.argv.includes(option);
 const sizes = ["quick", ...(given("--quick") ? [] : ["full"]), ...(given("--long") ? ["long"] : [])];

@@ -13,19 +13,19 @@ export interface Step {
 export interface Outcome {
   states: number;
   transitions: number;
-  /** The number of steps to the state farthest from the first. */
+  /** Steps from the initial state to the farthest one. */
   depth: number;
   /** Whether every reachable state was visited. */
   finished: boolean;
-  /** The number of grants that were compared with an earlier one. If it is 0, the search proves nothing. */
+  /** Number of grants compared with an earlier grant. If 0, the search proves nothing. */
   compared: number;
   violation?: { property: Property; trace: Step[] };
 }
 
-/** Visits all states, breadth first, so that a counterexample is as short as possible. */
+/** Searches breadth-first to find the shortest counterexample. */
 export function search(rules: Rules, mostStates = 16_000_000): Outcome {
   const first = initialState(rules.clients + 1);
-  /** The code of each state, with that of the state before it. */
+  /** Maps each encoded state to its predecessor. */
   const known = new Map([[encode(first), ""]]);
   const outcome: Outcome = { states: 1, transitions: 0, depth: -1, finished: false, compared: 0 };
   let level = new Map([[encode(first), first]]);
@@ -52,7 +52,7 @@ export function search(rules: Rules, mostStates = 16_000_000): Outcome {
   return { ...outcome, finished: true };
 }
 
-/** Repeats the steps to the state with this code, and the violation after it. */
+/** Reconstructs the steps to the encoded state `last` and the violation that follows. */
 function retrace(rules: Rules, known: ReadonlyMap<string, string>, last: string): Step[] {
   const path: (string | undefined)[] = [undefined];
   for (let code = last; known.get(code); code = known.get(code) ?? "") path.unshift(code);
@@ -85,7 +85,7 @@ export function story(trace: Step[]): string[] {
   });
 }
 
-/** Gives each try a letter. A new try may reuse the position of an ended one in the state. */
+/** Assigns each try a letter, because new tries can reuse a finished try's index. */
 function newNames(): (attempt: number, begins: boolean) => string {
   const letters = new Map<number, string>();
   let begun = 0;

@@ -1,79 +1,79 @@
 import { NODES, type Rules } from "./configurations.ts";
 
-// Fencing tokens are numbers. Only their order matters, since clocks may show anything. 0 stands for no token.
+// Only the order of fencing tokens matters, because clocks are arbitrary. 0 means no token.
 
 export const VOTING = 0;
-/** The node lost its data, and waits. */
+/** The node lost its data and is waiting. */
 export const BARRED = 1;
-/** The node lost its data, and its wait is over. */
+/** The node lost its data and has finished waiting. */
 export const WAITED = 2;
 export type Standing = typeof VOTING | typeof BARRED | typeof WAITED;
 
 /** No try has the node's vote. */
 export const FREE = -1;
-/** An ended try has the vote: it was not withdrawn yet, or a late request got it again. */
+/** A finished try holds the vote, because it isn't withdrawn yet or a late request reacquired it. */
 export const ENDED = -2;
 
-/** No admission is under way. */
+/** No readmission is in flight. */
 export const NONE = -1;
 
 export interface Node {
   standing: Standing;
-  /** The try that has this node's vote, or FREE, or ENDED. */
+  /** The try holding this node's vote, FREE, or ENDED. */
   holder: number;
-  /** The greatest token that it has given or accepted. */
+  /** The highest token the node has issued or accepted. */
   record: number;
-  /** The minimum token from its admission. */
+  /** The minimum token set at readmission. */
   minimum: number;
-  /** The greatest token that was written back, for the mutant whose mark includes only those. */
+  /** The highest token written back. Only for the mutant whose mark ignores other tokens. */
   mark: number;
-  /** The minimum token of a late admission, for the mutant that accepts one after another loss; otherwise NONE. */
+  /** A late readmission's minimum token, for the mutant that accepts it after another loss. Otherwise NONE. */
   lateAdmission: number;
-  /** Its mark was read for the admission of another node. */
+  /** Whether this node's mark was read for another node's readmission. */
   read: boolean;
-  /** Not known to the node: the tries whose token it has had, in that order. */
+  /** The tries whose tokens this node has had, in order. Known only to the checker. */
   fenced: number[];
 }
 
 export const UNUSED = 0;
-/** It collects votes. */
+/** The try is collecting votes. */
 export const ASKING = 1;
-/** Its token is decided, and is written back. */
+/** The chosen token is being written back. */
 export const WRITING = 2;
-/** It has the lease, and the client relies on it. */
+/** The client holds the lease and relies on it. */
 export const HOLDING = 3;
-/** Its lease has ended. It is remembered, to compare later grants with it. */
+/** The lease ended but is tracked for comparison with later grants. */
 export const COUNTED = 4;
-/** It was withdrawn. It is remembered, to find nodes that vote for it later. */
+/** The try was withdrawn but is tracked to detect later votes for it. */
 export const WITHDRAWN = 5;
 export type Phase = 0 | 1 | 2 | 3 | 4 | 5;
 
 export interface Try {
   phase: Phase;
-  /** It began before a loss of data, and the wait after that is not over. */
+  /** The try started before a data loss whose readmission wait isn't over. */
   old: boolean;
-  /** It follows a try that the same client gave up. Only set for the mutant without an owner per try. */
+  /** The same client abandoned its previous try. Only set for the mutant without `ownerPerTry`. */
   again: boolean;
-  /** The greatest token among the votes that reach the client. From WRITING on, the token of the lease. */
+  /** The highest token among the votes received. From WRITING on, the lease's token. */
   fence: number;
-  /** The token of the remembered grant, if that counted before this try began. */
+  /** The tracked grant's token, if that grant became valid before this try started. */
   after: number;
-  /** Nodes (as bits) whose votes reach the client before the token is decided. */
+  /** Bitmask of nodes whose votes arrived before the token was chosen. */
   heard: number;
-  /** Nodes (as bits) whose votes are valid by the client's clock. Only used with synchronous timing. */
+  /** Bitmask of nodes whose votes are valid by the client's clock. Synchronous timing only. */
   standing: number;
-  /** Nodes (as bits) that have processed its withdrawal. Only used for a remembered try. */
+  /** Bitmask of nodes that processed the withdrawal. Only used for a tracked try. */
   withdrawn: number;
 }
 
 export interface State {
   nodes: Node[];
-  /** One for each client, and a remembered one. That is enough, since every property is about two tries. */
+  /** One per client, plus one tracked past try. That's enough because every property involves two tries. */
   tries: Try[];
-  /** The greatest mark that was read so far for the next admission. */
+  /** The highest mark read so far for the next readmission. */
   greatestMark: number;
   losses: number;
-  /** A client gave up a try and has not begun the next. Only set for the mutant without an owner per try. */
+  /** A client abandoned a try and hasn't started another. Only set for the mutant without `ownerPerTry`. */
   gaveUp: boolean;
 }
 
@@ -124,7 +124,7 @@ export const isCounted = ({ phase }: Try): boolean => phase === HOLDING || phase
 
 export const bits = (set: number): number => (set & 1) + ((set >> 1) & 1) + ((set >> 2) & 1);
 
-/** Ends a try. Its messages may still arrive, as those of ENDED. */
+/** Ends a try. Its messages can still arrive, attributed to ENDED. */
 export function forget(next: State, t: number, rules: Rules): void {
   next.tries[t] = newTry();
   for (const node of next.nodes) {
@@ -133,7 +133,7 @@ export function forget(next: State, t: number, rules: Rules): void {
   }
 }
 
-/** Removes a node's vote from those that the client relies on. Returns whether a majority is left. */
+/** Stops the client from relying on a node's vote. Returns whether a majority remains. */
 export function canDoWithout(holder: Try, n: number, rules: Rules): boolean {
   if (!(holder.standing & (1 << n))) return true;
   holder.standing &= ~(1 << n);

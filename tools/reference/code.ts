@@ -1,9 +1,9 @@
 import ts from "typescript-api";
 import { checker, original } from "./sources.ts";
 
-// Declarations as a user reads them: as they are written, without bodies, comments and `readonly`.
+// Prints declarations as written, minus bodies, comments, and `readonly`.
 
-/** The type of a constant is left out if it is longer. Its comment says more than a screen of types. */
+/** Longer constant types are omitted, because the comment is more useful than a screenful of types. */
 const LONGEST_CONSTANT = 700;
 const printer = ts.createPrinter({ removeComments: true });
 
@@ -19,13 +19,13 @@ function tidy(code: string): string {
     .replace(/(?<=\[) | (?=\])/g, "");
 }
 
-/** The values of a type such as `keyof typeof TABLE`, whose table the reader cannot see. */
+/** Expands a type like `keyof typeof TABLE` to its values, because readers can't see the table. */
 function wordsOf(type: ts.Node): string[] | undefined {
   if (!/\btypeof /.test(type.getText())) return undefined;
   const resolved = checker.getTypeAtLocation(type);
   const cases = resolved.isUnion() ? resolved.types : [resolved];
   if (!cases.every((one) => one.isStringLiteral())) return undefined;
-  // The compiler's order depends on what it has read before.
+  // Sort, because the compiler's order depends on what it processed earlier.
   return cases.map((one) => checker.typeToString(one)).sort();
 }
 
@@ -35,7 +35,7 @@ export function typeOf(node: ts.Declaration): string {
   return tidy(checker.typeToString(checker.getTypeAtLocation(node), node, ts.TypeFormatFlags.NoTruncation));
 }
 
-/** @param name - What stands before the parameters, such as `function once`. */
+/** @param name - The text before the parameters, such as `function once`. */
 export function signature(name: string, node: ts.SignatureDeclaration, width = 110): string {
   const parameters = node.parameters.map((parameter) => {
     const label = ts.isIdentifier(parameter.name) ? parameter.name.text : nounOf(typeOf(parameter));
@@ -50,7 +50,7 @@ export function signature(name: string, node: ts.SignatureDeclaration, width = 1
     : `${head}(\n${parameters.map((one) => `  ${one},\n`).join("")})${result}`;
 }
 
-/** A parameter that the function takes apart has no name. It gets the last word of its type: `options` or `props`. */
+/** Names a destructured parameter after the last word of its type, such as `options` or `props`. */
 function nounOf(type: string): string {
   return /^\w*([A-Z][a-z]+)(?:<|$)/.exec(type)?.[1]?.toLowerCase() ?? "options";
 }
@@ -60,7 +60,7 @@ export function constant(name: string, node: ts.Declaration): string | undefined
   return type.length > LONGEST_CONSTANT ? undefined : `const ${name}: ${type}`;
 }
 
-/** An alias keeps its lines and its inner comments, which describe the cases of a union. */
+/** Preserves an alias's line breaks and inner JSDoc, which describes union members. */
 export function alias(node: ts.TypeAliasDeclaration | ts.InterfaceDeclaration): string {
   const words = ts.isTypeAliasDeclaration(node) && wordsOf(node.type);
   if (words) return `type ${node.name.text} =${words.map((word) => `\n  | ${word}`).join("")};`;
@@ -72,7 +72,7 @@ export function alias(node: ts.TypeAliasDeclaration | ts.InterfaceDeclaration): 
     .replace(/\{@link (\S+)\}/g, "`$1`");
 }
 
-/** The named types that the visible part of a declaration mentions. */
+/** Returns the named types referenced in a declaration's visible part. */
 export function typesIn(node: ts.Node): ts.Symbol[] {
   if (ts.isBlock(node) || ts.isHeritageClause(node)) return [];
   const named = ts.isTypeReferenceNode(node) ? checker.getSymbolAtLocation(node.typeName) : undefined;

@@ -1,7 +1,7 @@
 import ts from "typescript-api";
 import { checker, sourceOf } from "./sources.ts";
 
-/** Returns the JSDoc of declarations as paragraphs of Markdown, in which `{@link}` is still to be resolved. */
+/** Returns the declarations' JSDoc as Markdown paragraphs, with `{@link}` tags unresolved. */
 export function paragraphsOf(nodes: readonly ts.Node[]): string[] {
   const comments = nodes
     .map(commented)
@@ -12,7 +12,7 @@ export function paragraphsOf(nodes: readonly ts.Node[]): string[] {
   ]);
 }
 
-/** A function type has the comment of its alias, and a class's field without one has that of its interface. */
+/** Function types use their alias's comment. Undocumented class fields inherit their interface's. */
 function commented(node: ts.Node): ts.Node {
   if (ts.isFunctionTypeNode(node)) return node.parent;
   if (!ts.isPropertyDeclaration(node) || ts.getJSDocCommentsAndTags(node).length > 0) return node;
@@ -42,14 +42,14 @@ function ofTag(tag: ts.JSDocTag): string[] {
   }
 }
 
-/** Comments name the classes of errors as plain words. */
+/** Links error class names that appear as plain words. */
 function withLinkedErrors(text: string): string {
   return text.replace(/`[^`]*`|\{@link[^}]*\}|\b([A-Z]\w+Error)\b/g, (whole, name) =>
     name ? `{@link ${name}}` : whole,
   );
 }
 
-/** A paragraph becomes one line, so that a search for a name finds all that is said about it. */
+/** Puts each paragraph on one line, so searching for a name returns the whole paragraph. */
 function split(text: string): string[] {
   return text
     .split(/(^```[\s\S]*?^```$)/m)

@@ -1,11 +1,11 @@
 import ts from "typescript-api";
 import { checker, original, program, sourceOf } from "./sources.ts";
 
-// Finds the defaults that the code gives to options, without running it.
+// Finds option defaults by static analysis.
 
 export type Value = number | boolean | string;
 
-/** The constant values that the code fills in, by the declaration of the option. */
+/** Maps each option's declaration to its constant default values. */
 export function readDefaults(): Map<ts.Node, Set<Value>> {
   const defaults = new Map<ts.Node, Set<Value>>();
   function visit(node: ts.Node): void {
@@ -40,12 +40,12 @@ function fallbackIn(
     const fallback = parameters[call.arguments.indexOf(node)]?.initializer;
     return fallback && { options: checker.getSymbolAtLocation(node)?.declarations ?? [], fallback };
   }
-  // A schema beside the type: keyCacheMs = z.int().default(30_000)
+  // A schema next to the type: keyCacheMs = z.int().default(30_000)
   if (ts.isCallExpression(node) && node.expression.getText().endsWith(".default")) {
     const name = ts.getNameOfDeclaration(node.parent as ts.Declaration)?.getText() ?? "";
     return { options: fieldsNamed(name, node.getSourceFile()), fallback: node.arguments[0] };
   }
-  // A table beside the type: DEFAULTS = { ttlMs: 30_000 }, or OPTIONS = { ttlMs: (given = 30_000) => … }
+  // A table next to the type: DEFAULTS = { ttlMs: 30_000 }, or OPTIONS = { ttlMs: (given = 30_000) => … }
   const entry = ts.isPropertyAssignment(node) || ts.isMethodDeclaration(node) ? node : undefined;
   const table = entry && ts.findAncestor(entry, ts.isVariableDeclaration)?.name.getText();
   if (!entry || !/^(OPTIONS|DEFAULTS|defaults)$/.test(table ?? "")) return undefined;
@@ -56,7 +56,7 @@ function fallbackIn(
   };
 }
 
-/** Follows a variable that was taken out of an object to the field that it came from. */
+/** Resolves a destructured variable to its source property. */
 function optionOf(node: ts.Node): readonly ts.Node[] {
   if (!ts.isBindingElement(node) || !ts.isObjectBindingPattern(node.parent)) return [node];
   const name = (node.propertyName ?? node.name).getText();
@@ -69,7 +69,7 @@ function fieldsNamed(name: string, node: ts.Node): ts.Node[] {
   return found;
 }
 
-/** The value of a literal, a constant or a product of those. */
+/** Evaluates a literal, a constant, or a product of those. */
 function evaluate(node: ts.Expression): Value | undefined {
   if (ts.isNumericLiteral(node)) return Number(node.text);
   if (ts.isStringLiteral(node)) return node.text;

@@ -1,7 +1,7 @@
 import type { Section } from "./outline.ts";
 import type { Topic } from "./topics.ts";
 
-/** The anchor that GitHub and the site make of a heading. */
+/** Returns the anchor that GitHub and the site generate for a heading. */
 function anchorOf(heading: string): string {
   return heading
     .toLowerCase()
@@ -9,7 +9,7 @@ function anchorOf(heading: string): string {
     .replaceAll(" ", "-");
 }
 
-/** Gives each section a heading whose anchor is unique on its page, so that a new name moves no link. */
+/** Gives each section an anchor that's unique on its page, so adding a name doesn't change existing links. */
 export function createLinks(sections: readonly Section[]) {
   const headings = new Map<Section, string>();
   const taken = new Map<string, Section>();
@@ -32,7 +32,7 @@ export function createLinks(sections: readonly Section[]) {
     return `[\`${label}\`](${to.topic === from ? "" : `${to.topic.file}.md`}#${anchorOf(headingOf(to))})`;
   }
 
-  /** Replaces each `{@link}`. A name of the same page wins, and one that is not public stays plain code. */
+  /** Resolves each `{@link}`, preferring targets on the same page. Nonpublic names become plain code. */
   function resolve(text: string, from: Topic | undefined): string {
     return text.replace(/\{@link\s+([\w.]+)\s*\}/g, (_, name: string) => {
       const named = [name, name.split(".")[0]].flatMap((one) => sections.filter((to) => to.name === one));

@@ -3,18 +3,17 @@ import { typesIn } from "./code.ts";
 import { checker, declarationsOf, EXPORTS, isPublic, type Member, membersOf, sourceOf } from "./sources.ts";
 import { SCHEMAS, SPLIT, TOPICS, type Topic, topicOf } from "./topics.ts";
 
-// Decides where each name is described.
+// Decides where each name is documented.
 
-/** A heading of the reference, and what stands below it. */
+/** A heading in the reference and its content. */
 export interface Section {
   readonly topic: Topic;
   /** `createLocks`, or `Locks.request`. */
   readonly name: string;
   readonly symbol: ts.Symbol | undefined;
   readonly nodes: readonly ts.Declaration[];
-  /** The fields, options and methods that it lists. */
   readonly members: readonly Member[];
-  /** The first entry that exports it. Methods have none, nor have types that are only parts of others. */
+  /** The first entry point that exports it. Undefined for methods and unexported supporting types. */
   readonly entry?: string;
 }
 
@@ -28,7 +27,7 @@ export function outline(): Section[] {
     for (const { name, entry, symbol } of current.filter((one) => one.topic === topic))
       if (!described.has(symbol))
         described.set(symbol, { ...sectionOf(topic, symbol), ...(name !== "default" && { name }), entry });
-  // The loop also visits what is added on the way.
+  // This loop also visits sections added during iteration.
   for (const section of described.values())
     for (const part of mentionedBy(section))
       if (!described.has(part) && declarationsOf(part).length > 0)
@@ -44,12 +43,12 @@ export function outline(): Section[] {
 function sectionOf(topic: Topic, symbol: ts.Symbol): Section {
   const nodes = declarationsOf(symbol);
   const name = nodes.map(ts.getNameOfDeclaration)[0]?.getText() ?? symbol.name;
-  // As a formula such as `Pick<A, …> & B`, options would tell the reader nothing.
+  // List options individually, because a type like `Pick<A, …> & B` tells readers nothing.
   const isListed = checker.getDeclaredTypeOfSymbol(symbol).isClassOrInterface() || name.endsWith("Options");
   return { topic, name, symbol, nodes, members: isListed ? membersOf(symbol) : [] };
 }
 
-/** What `topic.first` names, then functions and classes, then types. */
+/** Puts `topic.first` first, then functions and classes, then types. */
 function ordered({ first, file }: Topic, sections: readonly Section[]): Section[] {
   const rank = ({ symbol, entry }: Section) =>
     !entry ? 2 : symbol && symbol.flags & ts.SymbolFlags.Value ? 0 : 1;
@@ -70,7 +69,7 @@ export function isSchema({ nodes }: Section): boolean {
   return nodes.some((node) => sourceOf(node)?.startsWith(SCHEMAS) && !ts.isInterfaceDeclaration(node));
 }
 
-/** The ways to call or construct what a section describes, and its static methods. */
+/** Returns a section's call signatures, constructors, and static methods. */
 export function callsOf({ symbol, nodes }: Section): ts.SignatureDeclaration[] {
   const inside = nodes.filter(ts.isClassDeclaration).flatMap(({ members }) => members.filter(isPublic));
   const isStatic = (node: ts.Declaration) => ts.getCombinedModifierFlags(node) & ts.ModifierFlags.Static;
@@ -79,14 +78,14 @@ export function callsOf({ symbol, nodes }: Section): ts.SignatureDeclaration[] {
     ...nodes.filter(ts.isFunctionLike),
     ...inside.filter(ts.isConstructorDeclaration),
     ...inside.filter(ts.isMethodDeclaration).filter((node) => isStatic(node) && ts.isIdentifier(node.name)),
-    // The plain call is the last overload, and is read first.
+    // Reverse the overloads so the plain call, declared last, appears first.
     ...(isInterface ? checker.getDeclaredTypeOfSymbol(symbol).getCallSignatures() : [])
       .map((call) => call.getDeclaration())
       .reverse(),
   ];
 }
 
-/** The types that a reader sees in a section. */
+/** Returns the types visible in a section. */
 export function mentionedBy(section: Section, members = section.members): ts.Symbol[] {
   if (isSchema(section)) return [];
   const whole = section.members.length > 0 ? [] : section.nodes;

@@ -13,10 +13,12 @@ const FENCE = "```";
 
 const sections = outline();
 const { headingOf, link, resolve } = createLinks(sections);
-/** Where a member is described. Types that inherit it refer to that place, unless their page begins with them. */
+/**
+ * Where each member is documented. Inheriting types link there, unless they're in another page's "Start here" section.
+ */
 const places = new Map<ts.Node | undefined, Section>();
 
-/** The text of each generated page, by its file. */
+/** Generated page contents, by filename. */
 export const PAGES: ReadonlyMap<string, string> = new Map([
   ...TOPICS.map((topic) => [`${topic.file}.md`, topicPage(topic)] as const),
   ["deprecated.md", deprecatedPage()],
@@ -78,7 +80,7 @@ function describe(section: Section): string[] {
 function importOf({ symbol, entry }: Section): string[] {
   if (!entry) return [];
   const all = EXPORTS.filter((one) => one.symbol === symbol && one.advice === undefined);
-  // A type is found beside the functions that use it, so one of its entries is enough.
+  // Types are exported alongside the functions that use them, so one entry point is enough.
   const shown =
     symbol && symbol.flags & ts.SymbolFlags.Value ? all : all.filter((one) => one.entry === entry);
   const entries = shown.map(
@@ -87,7 +89,7 @@ function importOf({ symbol, entry }: Section): string[] {
   return [`From ${entries.join(", ")}.`];
 }
 
-/** The declaration and each way to call it, with their comments. An overload without one joins the one before it. */
+/** Renders the declaration and its signatures with their comments. Undocumented overloads join the previous one. */
 function formsOf(section: Section): string[] {
   const { name, nodes, members } = section;
   if (isSchema(section)) return paragraphsOf(nodes);
@@ -130,7 +132,7 @@ function item({ name, isOptional, nodes }: Member): string {
   return `- ${code.join(" or ")}${text && ": "}${text.replace(/\n(?=.)/g, "\n  ")}`;
 }
 
-/** The commented fields of an option whose type is written in place. */
+/** Lists the documented fields of an option's inline type. */
 function innerItems(node: ts.Node): string[] {
   const found: string[] = [];
   ts.forEachChild(node, (child) => {

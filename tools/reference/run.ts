@@ -4,7 +4,7 @@ import { argv, exit } from "node:process";
 import { PAGES, UPDATE } from "./pages.ts";
 import { ROOT } from "./sources.ts";
 
-// `npm run check:reference`: compares the generated pages with the JSDoc. With `--update`, it writes them.
+// `npm run check:reference` checks that the generated pages match the JSDoc. `--update` regenerates them.
 
 const FOLDER = "docs/reference/api";
 const pathOf = (file: string) => join(ROOT, FOLDER, file);

@@ -18,15 +18,14 @@ export const program = ts.createProgram(
 );
 export const checker = program.getTypeChecker();
 
-/** A name that an entry exports. */
 export interface Export {
   readonly name: string;
-  /** What users import, such as `holdfast/cron`. */
+  /** The import path, such as `holdfast/cron`. */
   readonly entry: string;
-  /** The entry's file below `packages/`. */
+  /** The entry point's file, relative to `packages/`. */
   readonly source: string;
   readonly symbol: ts.Symbol;
-  /** What to use instead, if it is deprecated. */
+  /** What to use instead, if deprecated. */
   readonly advice: string | undefined;
 }
 
@@ -49,7 +48,7 @@ export function original(symbol: ts.Symbol): ts.Symbol {
   return symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol;
 }
 
-/** The file of a node below `packages/`, or `undefined` if it belongs to a library. */
+/** Returns a node's file relative to `packages/`, or `undefined` for library code. */
 export function sourceOf(node: ts.Node): string | undefined {
   const { fileName } = node.getSourceFile();
   const path = relative(PACKAGES, fileName).replaceAll(sep, "/");
@@ -60,7 +59,7 @@ export function hasTag(node: ts.Node, tag: string): boolean {
   return ts.getJSDocTags(node).some(({ tagName }) => tagName.text === tag);
 }
 
-/** The declarations that users are meant to see: of a function with overloads, those that are not deprecated. */
+/** Returns the user-facing declarations, excluding deprecated overloads. */
 export function declarationsOf({ declarations = [] }: ts.Symbol): ts.Declaration[] {
   const isImplementation = (node: ts.Node) =>
     declarations.length > 1 && ts.isFunctionLike(node) && "body" in node && node.body;
@@ -74,7 +73,7 @@ export interface Member {
   readonly nodes: readonly ts.Declaration[];
 }
 
-/** All members of a type, also the inherited ones, and those of each part of `A & (B | C)`. */
+/** Returns all members of a type, including inherited ones and those from each part of `A & (B | C)`. */
 export function membersOf(symbol: ts.Symbol): Member[] {
   const type = checker.getDeclaredTypeOfSymbol(symbol);
   const variants = type.isUnion() ? type.types : [type];
@@ -82,7 +81,7 @@ export function membersOf(symbol: ts.Symbol): Member[] {
   for (const member of variants.flatMap((variant) => variant.getProperties())) {
     const { name } = member;
     const nodes = declarationsOf(member);
-    // `store?: undefined` is no option. It only excludes one from a member of a union.
+    // `store?: undefined` isn't an option. It only forbids `store` in one union variant.
     const isExcluded = checker.getTypeOfSymbol(member).getNonNullableType().flags & ts.TypeFlags.Never;
     if (nodes.length === 0 || !/^[a-z]/i.test(name) || members.has(name)) continue;
     if (isExcluded && variants.length > 1) continue;
@@ -91,7 +90,7 @@ export function membersOf(symbol: ts.Symbol): Member[] {
     );
     members.set(name, { name, isOptional, nodes });
   }
-  // The compiler's order of picked members depends on what it has read before.
+  // Sort, because the compiler's order for picked members depends on what it processed earlier.
   const home = symbol.declarations?.[0]?.getSourceFile();
   const placeOf = ({ nodes: [node] }: Member) =>
     `${node?.getSourceFile() === home ? "" : node && sourceOf(node)} ${String(node?.pos).padStart(6, "0")}`;

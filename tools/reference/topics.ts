@@ -1,21 +1,21 @@
-/** A generated page of the reference. */
+/** A generated reference page. */
 export interface Topic {
-  /** Its file in `docs/reference/api`, without the extension. */
+  /** The filename in `docs/reference/api`, without the extension. */
   readonly file: string;
   readonly title: string;
-  /** Paths below `packages/`. The longest that matches an entry's source decides. */
+  /** Paths relative to `packages/`. The longest match for an entry point's source wins. */
   readonly sources: readonly string[];
-  /** What most applications need, in this order. All other names follow as advanced. */
+  /** The names most applications need, in display order. The rest go under "Advanced". */
   readonly first: readonly string[];
 }
 
-/** Entries whose names are spread over several pages, by the files that declare them. */
+/** Entry points whose exports are split across pages by declaring file. */
 export const SPLIT: readonly string[] = ["holdfast", "holdfast/mutex"];
 
-/** The sources of the lock service's schemas, whose fields its OpenAPI document describes. */
+/** Location of the lock service's schemas, whose fields are described in its OpenAPI document. */
 export const SCHEMAS = "service/protocol/";
 
-/** A name that several entries export is described on the first of their pages. */
+/** A name exported by multiple entry points is documented on the first matching page. */
 export const TOPICS: readonly Topic[] = [
   {
     file: "locks",

@@ -3,7 +3,7 @@ import type { ClientRecorder } from "./recorder.ts";
 import type { Habits } from "./scenes.ts";
 import type { Library } from "./subject.ts";
 
-/** A client with its library, which all its callers share. */
+/** A client and the library instance its callers share. */
 export interface Process {
   readonly client: SimulatedClient;
   readonly library: Library;
@@ -14,13 +14,13 @@ export interface Process {
 export interface Caller extends Process {
   readonly habits: Habits;
   readonly random: Random;
-  /** The true time. */
+  /** Simulated time, free of clock errors. */
   readonly time: VirtualTime;
-  /** The processes to which it may hand a lease. */
+  /** Processes this caller can hand a lease to. */
   readonly peers: readonly Process[];
-  /** Runs work beside the callers. An error fails the run. */
+  /** Runs work concurrently with the callers. An error fails the run. */
   spawn(process: Process, work: () => Promise<void>): void;
-  /** True once no operation may start. */
+  /** True once no new operations may start. */
   done(): boolean;
 }
 

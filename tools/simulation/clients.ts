@@ -7,25 +7,24 @@ import type { Scene } from "./scenes.ts";
 import type { Subject } from "./subject.ts";
 import { work } from "./worker.ts";
 
-/** Everything that a run with clients consists of. */
 export interface Course {
   readonly subject: Subject;
   readonly simulation: Simulation;
   readonly primitive: PrimitiveName;
   readonly scene: Scene;
   readonly recorder: Recorder;
-  /** How long callers continue after the faults. */
+  /** How long callers continue after fault injection stops. */
   readonly calmMs?: number;
-  /** The longest time until all waits end after that. */
+  /** Time allowed for remaining waits to finish after `calmMs`. */
   readonly settleMs: number;
-  /** A run with more events is stopped, and fails. */
+  /** The run stops and fails beyond this many events. */
   readonly maxEvents: number;
 }
 
-/** A run with short pauses ends early: another seed finds more than the rest of it would. */
+/** Ends fast-paced runs early, because a new seed finds more bugs than continuing would. */
 const MAX_LEASES = 600;
 
-/** Clients work under faults, and then come to rest. */
+/** Runs clients under fault injection, then waits until they're idle. */
 export async function runClients(course: Course) {
   const { subject, simulation, primitive, scene, recorder, calmMs, settleMs, maxEvents } = course;
   const { habits } = scene;
@@ -35,7 +34,7 @@ export async function runClients(course: Course) {
   const done = () => !working || recorder.granted >= MAX_LEASES;
   /** Errors that no fault explains. */
   const unexpected: unknown[] = [];
-  /** Work that has not finished. */
+  /** Unfinished tasks. */
   const open = new Set<{ readonly machine: Machine }>();
   const atRest = () => [...open].every(({ machine }) => machine.state === "dead");
 
@@ -75,7 +74,7 @@ export async function runClients(course: Course) {
   return { until, atRest, troubles: () => troubles(unexpected) };
 }
 
-/** Advances the time of a run that has a limit of events, and reports what went wrong with the run itself. */
+/** Advances simulated time within an event limit, and reports failures of the run itself. */
 export function limited(time: VirtualTime, maxEvents: number) {
   const overload = () => time.events > maxEvents;
   const trouble = (text: string): Violation => ({ promise: "run", at: time.nowMs, ops: [], text });

@@ -5,7 +5,7 @@ type Effect = Partial<Pick<Fault, "breaks" | "until" | "only" | "feltMs" | "dela
 
 const REQUESTS: Effect = { only: "requests" };
 
-/** What each fault excuses a lock from. It must keep all other promises. */
+/** Which guarantees each fault suspends. All others must still hold. */
 const EFFECTS: Record<FaultKind, Effect> = {
   delay: { ...REQUESTS, delaysMs: 4000 },
   "lose-request": REQUESTS,
@@ -15,9 +15,9 @@ const EFFECTS: Record<FaultKind, Effect> = {
   garbage: REQUESTS,
   "lose-wake-up": { only: "notifications" },
   "repeat-wake-up": { only: "notifications", delaysMs: 3000 },
-  // Clients notice a broken stream at once. Waiters then poll, or open another stream.
+  // Clients detect a broken stream immediately. Waiters then poll or open another stream.
   "cut-stream": { only: "notifications", feltMs: 1000 },
-  // Nobody notices a stream that delivers nothing.
+  // A stalled stream goes undetected.
   "stall-stream": { only: "notifications", breaks: "listening", until: Number.POSITIVE_INFINITY },
   partition: REQUESTS,
   freeze: { breaks: "client" },
@@ -34,17 +34,17 @@ const EFFECTS: Record<FaultKind, Effect> = {
   "isolate-server": REQUESTS,
   "slow-server": REQUESTS,
   "stop-script": REQUESTS,
-  // What platforms do all the time excuses nothing afterwards.
+  // These are routine on platforms, so they excuse nothing once they end.
   compute: { breaks: "client", feltMs: 0 },
   "freeze-idle": { breaks: "client", feltMs: 0 },
 };
 
-/** A machine whose timers had stopped detects lost leases when it next reads its wall clock. */
+/** After its timers were suspended, a machine detects lost leases on its next wall clock check. */
 const LOOKS_EVERY_MS = 1020;
 
 export function asHistory({ id, kind, atMs, untilMs, client }: InjectedFault): Fault {
   const noticedAfterMs = kind === "suspend" ? LOOKS_EVERY_MS : 0;
-  // The waiter that this script should have notified gets no message.
+  // An interrupted script also affects the waiter it should have notified.
   const hit = kind === "stop-script" ? undefined : client;
   return {
     type: "fault",

@@ -6,16 +6,17 @@ import { unlessFaulty } from "./outcomes.ts";
 const MAX_DELIVERY_MS = 1000;
 
 /**
- * Sends a lease to another process, which adopts it, works under it and releases it. The sender may convert it after
- * it has taken the JSON, and may be closed while the other one works.
+ * Sends a lease to another process, which adopts, uses, and releases it. The sender may convert the lease after
+ * serializing it, and may be closed while the adopter works.
  *
- * @param renews - Whether the sender renews it. Then it must be closed, or the lease would outlive an adopter that dies.
+ * @param renews - Whether the sender renews the lease. If so, the sender must be closed, or the lease would outlive a
+ * crashed adopter.
  */
 export async function handOver(sender: Caller, holding: Holding, renews: boolean): Promise<void> {
   const { random, record } = sender;
   const { op, held } = holding;
   const json: LeaseJSON = JSON.parse(JSON.stringify(held));
-  // A conversion without an answer may still change the lease behind the adopter's back.
+  // A conversion that got no response could still change the lease without the adopter knowing.
   if (!(await convert(sender, holding)) || held.signal.aborted) return release(sender, holding);
 
   const peer = random.pick(sender.peers);
@@ -45,7 +46,10 @@ async function adopt(
   await release(adopter, { op, held });
 }
 
-/** Closes the caller's client, as when a process is asked to stop. Its other callers lose their leases and waits. */
+/**
+ * Closes the caller's client, as in a graceful shutdown. The client's other callers lose their leases and pending
+ * waits.
+ */
 export async function restart({ client, library, record }: Caller): Promise<void> {
   if (!library.restart) return;
   record.note({ type: "fault", what: "close()", breaks: "nothing", client: client.name, feltMs: 0 });

@@ -6,7 +6,7 @@ import { sharded } from "./shards.ts";
 import type { Joining, Subject } from "./subject.ts";
 import { createUpdates } from "./updates.ts";
 
-/** The code under test: the sources, or a mutant. */
+/** The code under test: the real source or a mutant. */
 export type Code = Pick<
   typeof core,
   "createGuard" | "createLocks" | "foundQuorum" | "quorumStore" | "restStore" | "systemClock"
@@ -14,23 +14,23 @@ export type Code = Pick<
   Pick<typeof cron, "createCron" | "createOnce">;
 
 export const NAMESPACE = "sim";
-/** Some round trips of the slowest client. */
+/** A few round trips for the slowest client. */
 export const PROMPT_MS = 1000;
-/** The longest delay of a message or timeout of a request, with a margin. */
+/** The longest message delay or request timeout, plus a margin. */
 export const FELT_MS = 6000;
-/** An answer takes up to 45 ms. A lease of several names may need two more round trips for its last one. */
+/** A response takes up to 45 ms. A multi-lock lease may need two more round trips for its last lock. */
 const TRAVEL_MS = 300;
-/** A second and a round trip, and another one if the server has lost its scripts. */
+/** One second plus a round trip, and another round trip if the server lost its scripts. */
 const RECOVERY_MS = 1200;
-/** The limit for all tries of a request, and a margin. */
+/** The time limit for a request, including retries, plus a margin. */
 const TRY_MS = 5500;
-/** What proxies accept by default. */
+/** The default request size limit of proxies. */
 const MAX_REQUEST_BYTES = 2 ** 20;
 const VALUES_KEPT_MS = 60_000;
 
 type Own = Pick<Joining, "client" | "random"> & Partial<Pick<Joining, "record">>;
 
-/** A client's own store for each server. */
+/** Creates this client's store for each server. */
 export function connect(sdk: Pick<Code, "restStore">, { client, random, record }: Own): core.Store[] {
   const { urls, clock } = client;
   const timeoutMs = Math.ceil(random.magnitude(300, 5000));

@@ -14,10 +14,10 @@ interface Call {
 export type Judge = ReturnType<typeof createJudge>;
 
 /**
- * Receives all events and reports broken promises.
+ * Creates a checker that observes all events and reports violated guarantees.
  *
  * @param alone - Whether runs of different tasks must not overlap.
- * @param strict - Whether the database keeps acknowledged writes and its clock only moves forward. Otherwise no lock
+ * @param strict - Whether the database keeps acknowledged writes and its clock only moves forward. Otherwise, no lock
  * can be exclusive.
  */
 export function createJudge(
@@ -45,7 +45,7 @@ export function createJudge(
     running.set(task, record[0] === "running" ? `${record[1]}.${record[2]}` : undefined);
     if (ending) {
       const { run } = ending;
-      // A stopped script has no reply, but may have recorded its success.
+      // An interrupted script returns no response but may have recorded its success.
       const [state, fence, round, result] = record;
       const stands = state === "succeeded" && `${fence}.${round}` === run && ending.state === "succeeded";
       const known = successes.get(task);
@@ -67,7 +67,7 @@ export function createJudge(
     if (hasLockedInVain(reply)) fail(`${task} took its lock after it had succeeded`);
     if (!hasBegun(reply) || began.has(`${task} ${run}`)) return;
     began.add(`${task} ${run}`);
-    // This may be the answer to a repeated request.
+    // Use the stored start time, because this request may be a retry.
     const at = Number(record[4]);
     if (successes.has(task) && strict) fail(`${task} began again after it had succeeded`);
     const apartMs = Math.abs(at - (latest?.at ?? 0));
@@ -79,7 +79,7 @@ export function createJudge(
   return {
     violations,
     hasSucceeded: (task: string) => successes.has(task),
-    /** Records a call of the function. @returns the callback for its end. */
+    /** Records a call to the job's function. @returns a callback to invoke when the call settles. */
     called(task: string, run: Call["run"], machine: Machine) {
       for (const other of calls) {
         if (other.settled || other.machine.state === "dead" || !(alone || other.task === task)) continue;
@@ -94,13 +94,13 @@ export function createJudge(
         calls.delete(call);
       };
     },
-    /** Records the result that a delivery was given. */
+    /** Checks the result returned to a delivery. */
     told(task: string, result: unknown) {
       const success = successes.get(task);
       if (strict && success?.result !== (result === undefined ? "" : JSON.stringify(result)))
         fail(`${task} was reported with the result ${JSON.stringify(result)}, not ${success?.result}`);
     },
-    /** Checks the history of a job after all its runs have ended. */
+    /** Checks a job's history after all its runs finish. */
     listed(runs: readonly RunRecord[]) {
       if (!strict) return;
       for (const { id, occurrence, state } of runs) {

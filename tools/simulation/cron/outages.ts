@@ -5,15 +5,15 @@ import type { Code } from "../holdfast.ts";
 import { taskRequest } from "./requests.ts";
 import type { Scene } from "./scene.ts";
 
-// The end of a run of jobs: whole deliveries are lost, and the job must say so. The random faults are over by then,
-// since each of them could excuse a report that did not come.
+// The final phase of a cron simulation drops entire deliveries and checks that the job reports them. Random fault
+// injection has stopped by then, because any fault could excuse a missing report.
 
 const JOB = { job: "report", schedule: "*/10 * * * *", timeZone: "UTC" };
 const EVERY_MS = 600_000;
 const TIMES = 16;
 const MAX_CALLS_BEFORE_STOP = 12;
 
-/** What a delivery meets. `slow`: requests are executed, but get no reply. `cut`: the same, and only the first arrives. */
+/** With `slow`, requests execute but get no response. `cut` is the same, but only the first request arrives. */
 type Network = "healthy" | "slow" | "cut";
 const FATES = ["healthy", "left out", "left out", "slow", "slow", "cut"] as const;
 
@@ -97,7 +97,7 @@ export async function playOutages(
     if (retry?.outcome !== "ran") fail(`${options.occurrence} has lost its only attempt without running`);
   }
 
-  // The scene's lockAtLeastForMs, which the judge expects between any two starts, is over by then.
+  // Wait out the scenario's lockAtLeastForMs, which the checker expects between any two starts.
   await pause(EVERY_MS);
   await checkReports();
   await checkCatchUp();

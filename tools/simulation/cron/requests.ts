@@ -1,19 +1,20 @@
-// Recognizes the scripts that begin and finish attempts by their arguments, since a mutant's script has another digest.
+// Identifies the scripts that begin and finish attempts by their arguments, because mutated scripts have different
+// digests.
 
 export const TASK_KEY = /\}:(at:|task$)/;
 
 export interface TaskRequest {
-  /** The occurrence, or the key of `once`. */
+  /** The occurrence or `once` key. */
   readonly task: string;
   readonly taskKey: string;
   readonly keys: readonly string[];
-  /** Set if it reports the end of an attempt. `run`: the attempt's fencing token and round. */
+  /** Set if the request finishes an attempt. `run` is the attempt's fencing token and round. */
   readonly ending?: { readonly run: string; readonly state: string };
-  /** Set if it withdraws whichever attempt a delivery without a reply has begun: the id of that call. */
+  /** The ID of a call that got no response, if this request withdraws any attempt that call started. */
   readonly withdrawnCall?: string;
 }
 
-/** The number of arguments of each script. Those with the keys of a lock are told apart by that. */
+/** Each script's argument count. Scripts that include lock keys are distinguished by their key count. */
 const BEGIN = 19;
 const FINISH = 10;
 const BEGIN_ONCE = 9;
@@ -40,29 +41,29 @@ export function taskRequest(command: readonly string[]): TaskRequest | undefined
     ending: { run: `${fence}.${round}`, state },
   });
   if (!hasLock && [FINISH, FINISH_ONCE].includes(args.length)) return withEnding(args);
-  // The arguments of a finish follow those of the lease.
+  // The finish arguments follow the lease arguments.
   if (hasLock && args.length === FINISH_AND_RELEASE_JOB) return withEnding(args.slice(-FINISH));
   if (args.length === WITHDRAW_JOB_START) return { ...request, withdrawnCall: String(args[0]) };
   if (hasLock && args.length === FINISH_AND_RELEASE) {
     const [, , fence, state = ""] = args;
     return { ...request, ending: { run: `${fence}.1`, state } };
   }
-  // The others have at most two. Without this, the judge would go blind when a script gets another argument.
+  // Other scripts take at most two arguments. Throw so the checker doesn't silently miss a script that gains one.
   if (args.length > 2) throw new Error(`a script of jobs has ${args.length} arguments: update requests.ts.`);
   return undefined;
 }
 
-/** The reply of acquire-and-begin is a pair, whose second part is like that of begin. */
+/** Acquire-and-begin returns a pair whose second element matches begin's response. */
 export function hasBegun(reply: unknown): boolean {
   return Array.isArray(reply) && [reply[0], reply[1]?.[0]].includes("began");
 }
 
-/** Whether the reply of acquire-and-begin has a grant, although its task has succeeded. */
+/** Whether acquire-and-begin acquired the lock even though the task had already succeeded. */
 export function hasLockedInVain(reply: unknown): boolean {
   return Array.isArray(reply) && reply[0]?.[0] === "granted" && reply[1]?.[0] === "succeeded";
 }
 
-/** What to read after a request: the TTL of each key, the task's record, and the run's line in the history. */
+/** Commands to run after a request to read each key's TTL, the task record, and the run's history entry. */
 export function inspections(command: readonly string[]): readonly (readonly string[])[] {
   const request = taskRequest(command);
   if (!request) return [];

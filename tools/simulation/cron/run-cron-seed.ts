@@ -15,20 +15,20 @@ import { playOutages } from "./outages.ts";
 import { TASK_KEY } from "./requests.ts";
 import { drawScene, type Scene, type SceneKind, SKEW_MS } from "./scene.ts";
 
-/** Faults after which no lock in this database can be exclusive: see docs/guarantees.md. */
+/** Faults that break mutual exclusion for any lock in this database. See docs/guarantees.md. */
 const UNSOUND: readonly FaultKind[] = ["lose-data", "failover", "step-server-clock"];
-/** When a simulation begins. */
+/** The simulation's start time. */
 const EPOCH_MS = Date.UTC(2026, 0, 1);
 const NAMESPACE = "sim";
 const JOB = "job";
 const KEEP_MS = 40 * 3_600_000;
-/** The record of a job outlives its results, by up to this long if it has a schedule. */
+/** A scheduled job's record outlives its results by up to this long. */
 const JOB_KEPT_MS = 400 * 24 * 3_600_000;
-/** About as many calls as a script of jobs makes. */
+/** Roughly how many Redis calls a job script makes. */
 const MAX_CALLS = 16;
 const CLIENTS = 4;
 const MAX_EVENTS = 400_000;
-/** Limits for the end of a run, after the faults, in simulated time. */
+/** Simulated time limits for the phases after fault injection. */
 const SETTLE_MS = 3_600_000;
 const SWEEP_MS = 24 * 3_600_000;
 
@@ -38,9 +38,7 @@ interface Member {
   readonly once: Once;
 }
 
-/**
- * One run: occurrences become due, each is delivered several times to machines that fail, and the result is checked.
- */
+/** Runs one seed, delivering each occurrence multiple times to unreliable machines and checking the result. */
 export async function runCronSeed(
   sdk: Code,
   { seed, primitive: kind, faults = FAULT_KINDS, without }: RunOptions & { readonly primitive: SceneKind },
@@ -57,7 +55,7 @@ export async function runCronSeed(
     ...(without && { without }),
   });
   const { time, server } = simulation;
-  // Jobs fear stopped scripts most, so they meet more of them than others do.
+  // Jobs are most vulnerable to interrupted scripts, so inject extra interruptions.
   const stops = createRandom(seed, "stopped scripts");
   for (let left = faults.includes("stop-script") ? stops.pick([0, 30, 150]) : 0; left > 0; left--) {
     const calls = stops.whole(0, MAX_CALLS);
@@ -76,7 +74,7 @@ export async function runCronSeed(
     const { url, clock, fetch } = client;
     const store = sdk.restStore({ url, token: "token", fetch, clock, timeoutMs: 1000 });
     const given = { store, clock, namespace: NAMESPACE, host: name };
-    // With locks that it is given, a client sends separate requests, as over the lock service.
+    // A client that's passed `locks` sends separate requests, as it does with the lock service.
     const isSeparate = scene.separateClients.includes(name);
     const locks = isSeparate && { locks: sdk.createLocks({ store, clock, namespace: NAMESPACE }) };
     return {
@@ -144,7 +142,7 @@ export async function runCronSeed(
   const { until, troubles } = limited(time, MAX_EVENTS);
   await until(faultsMs - time.nowMs);
   simulation.heal();
-  // Deliveries to dead machines never end.
+  // Deliveries to dead machines never finish, so wait a fixed time.
   await until(2 * scene.lockAtMostForMs + 60_000);
 
   if (!scene.derived) await sweep();
@@ -166,7 +164,7 @@ export async function runCronSeed(
     history: [],
   };
 
-  /** The platform repeats deliveries that were not acknowledged, on a working machine. */
+  /** Simulates the platform retrying unacknowledged deliveries on a healthy machine. */
   async function sweep(): Promise<void> {
     const last = join("sweeper");
     const pause = (ms: number) =>
@@ -186,7 +184,7 @@ export async function runCronSeed(
     await finish(all());
   }
 
-  /** Lets time pass until a part of the run is over. */
+  /** Advances time until `part` settles. */
   async function finish(part: Promise<void>): Promise<void> {
     let over = false;
     part.finally(() => {
@@ -197,7 +195,7 @@ export async function runCronSeed(
   }
 }
 
-/** Stops that are left over must not hit `playOutages`, which has a namespace of its own. */
+/** Keeps leftover script interruptions from hitting `playOutages`, which uses its own namespace. */
 function isTaskOfScene(key: string): boolean {
   return key.startsWith(`${NAMESPACE}:`) && TASK_KEY.test(key);
 }
@@ -218,7 +216,7 @@ function termsOf(scene: Scene) {
   };
 }
 
-/** Waits for calls that ignore their abort, so that they report their success late. */
+/** Gives calls that ignore the abort signal time to report a late success. */
 function graceMs({ deaf }: Scene): number {
   return deaf > 0 ? 60_000 : 100;
 }
@@ -232,7 +230,7 @@ interface Given {
   remainingMs(): number;
 }
 
-/** What the function does: some calls fail, some hang, some ignore their abort. */
+/** Creates the job's function. Some calls fail, hang, or ignore the abort signal. */
 function worker({ client }: Member, scene: Scene, judge: Judge, chance: Random, count: () => void): Work {
   return (task, run) => {
     count();

@@ -3,11 +3,11 @@ import type { Random } from "../../../packages/dev/testing/simulation/index.ts";
 export type Scene = ReturnType<typeof drawScene>;
 export type SceneKind = "cron" | "once";
 
-/** Clock errors stay below this while occurrences are derived: see `machine.ts`, and the steps in `disasters.ts`. */
+/** Upper bound on clock error while occurrences are derived. See `machine.ts` and the clock steps in `disasters.ts`. */
 export const SKEW_MS = 600_000;
 const HOUR_MS = 3_600_000;
 
-/** The parameters of a run. Each seed has its own, so that different loads and durations occur. */
+/** Picks random scenario parameters, so seeds cover different loads and durations. */
 export function drawScene(random: Random, kind: SceneKind) {
   const derived = kind === "cron" && random.chance(0.2);
   const ttlMs = Math.ceil(random.magnitude(500, 20_000));
@@ -17,10 +17,10 @@ export function drawScene(random: Random, kind: SceneKind) {
     kind,
     overlap: random.pick(["skip", "skip", "queue", "allow"] as const),
     whenRunning: random.pick(["skip", "wait"] as const),
-    /** Whether the occurrence is derived from the schedule and the machine's clock. Otherwise the platform names it. */
+    /** Whether the occurrence is derived from the schedule and machine clock instead of supplied by the platform. */
     derived,
     everyMs,
-    // Clocks may drift apart by 1 % of the elapsed time.
+    // Keep derived runs short, because clocks can drift apart by 1% of elapsed time.
     occurrences: derived ? 8 : 60,
     ttlMs,
     lockAtMostForMs,
@@ -28,7 +28,7 @@ export function drawScene(random: Random, kind: SceneKind) {
       ? Math.min(lockAtMostForMs, Math.ceil(everyMs * random.magnitude(0.1, 3)))
       : 0,
     workMs: random.magnitude(1, ttlMs),
-    /** The probability that an attempt throws, never ends, or ignores its abort. */
+    /** The probabilities that an attempt throws, hangs, or ignores the abort signal. */
     fails: random.pick([0, 0, 0.1, 0.4]),
     hangs: random.pick([0, 0, 0.02]),
     deaf: random.pick([0, 0.3]),
