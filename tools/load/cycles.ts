@@ -118,7 +118,7 @@ export const READERS = 1_000_000;
 export interface Names {
   /** Returns a lock name that all processes compete for. */
   contended(kind: keyof typeof CONTENDED): string;
-  /** Returns an unused name, to expose per-name memory leaks. `use` identifies the name's origin in reports. */
+  /** Returns an unused name, to expose per-name state that's never freed. `use` shows its origin in reports. */
   fresh(use: string): string;
 }
 

@@ -56,8 +56,9 @@ const CYCLES_TIMEOUT_MS = 60_000;
 /** Covers the longest lease, its claim window and retries, and `fetch`'s idle socket timeout. */
 const IDLE_TIMEOUT_MS = 45_000;
 /**
- * The longest TTL allowed on a key: a 10 s lease, 120 s for its queue, 60 s of record retention, and 60 s of slack (see
- * `lifetimes.lua`).
+ * The longest TTL allowed on a key: the sum of a 10 s lease, `QUEUE_MS` (120 s), `MEMORY_MS` (60 s), and `SLACK_MS`
+ * (60 s) from `lifetimes.lua`. This is a loose upper bound, because the queue's 120 s overlap the lease and
+ * `MEMORY_MS` instead of adding to them.
  */
 export const MAX_TTL_MS = 250_000;
 /** How long the engine may take to delete an expired key. */

@@ -48,7 +48,7 @@ export function encode(state: State): string {
   let least = "";
   for (const [x, y, z] of ORDERS) {
     const [a = "", b = "", c = ""] = [nodes[x], nodes[y], nodes[z]];
-    // Only consider sorted orders. There are multiple only when nodes are equal.
+    // Skip unsorted node orders. More than one order remains only if some nodes are equal.
     if (a > b || b > c) continue;
     const codes = tries.map(({ own, atNodes }) =>
       String.fromCharCode(own, atNodes[x] ?? 0, atNodes[y] ?? 0, atNodes[z] ?? 0),

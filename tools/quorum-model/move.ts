@@ -18,7 +18,10 @@ export interface Move {
   attempt: number;
   node: number;
   fence: number;
-  /** Whether the client gets the response (vote or write-back), the grant is tracked, or the readmission is late. */
+  /**
+   * For a vote or write-back, whether the client gets the response. For a grant, whether it's tracked. For a
+   * readmission, whether it's late.
+   */
   told: boolean;
 }
 

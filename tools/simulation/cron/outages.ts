@@ -13,7 +13,10 @@ const EVERY_MS = 600_000;
 const TIMES = 16;
 const MAX_CALLS_BEFORE_STOP = 12;
 
-/** With `slow`, requests execute but get no response. `cut` is the same, but only the first request arrives. */
+/**
+ * The network condition during a delivery. With `slow`, requests execute but get no response. `cut` is the same, but
+ * only the first request arrives.
+ */
 type Network = "healthy" | "slow" | "cut";
 const FATES = ["healthy", "left out", "left out", "slow", "slow", "cut"] as const;
 
