@@ -86,8 +86,8 @@ export function createRecorder(nowMs: () => number, hear?: (event: HistoryEvent)
       /** Records that the holder read its lease's remaining time. */
       looked(op: Operation, lease: Held): void {
         const until = untilOf(lease);
-        // A forward clock jump reduces the reported time, but the holder is still notified at the earlier known
-        // expiration.
+        // A forward wall-clock jump reduces the reported time remaining, but the holder is still notified at the
+        // expiration it knew before the jump.
         if (handed.has(op) || until <= nowMs() || until < (known.get(op) ?? 0)) return;
         known.set(op, until);
         write({ type: "extended", at: nowMs(), op, until });

@@ -77,7 +77,7 @@ function busy(random: Random): Scene {
   return { habits, callers: drawCallers(random, 6, 3), faultsMs: 40_000 };
 }
 
-/** Most callers share one client, so many die together. Locks have more holders than fit in their record. */
+/** Most callers share one client and can die together. Locks have more holders than fit in their record. */
 function crowd(random: Random): Scene {
   const ttlMs = Math.ceil(random.magnitude(2000, 10_000));
   const habits = {

@@ -31,6 +31,6 @@ export interface Library {
   nestElsewhere?(held: Held): Promise<Lease>;
   /** Writes a value through a guard. */
   write?(held: Held, value: string): Promise<unknown>;
-  /** Replaces the client with a new one after closing it. */
+  /** Closes the client and replaces it with a new one. */
   restart?(): Promise<void>;
 }

@@ -61,7 +61,7 @@ export function watchedTrades(redis: Redis): Trades {
   };
 }
 
-/** Runs the reads when acquiring an item's lock, and the writes from `decide` when releasing it. */
+/** Piggybacks the reads on acquiring an item's lock, and the writes that `decide` returns on releasing it. */
 export type Transact = (
   item: string,
   reads: readonly RedisCommand[],

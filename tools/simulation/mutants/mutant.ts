@@ -19,11 +19,11 @@ export interface Mistake {
   /** Must occur exactly once in the file. */
   readonly find: string;
   readonly replace: string;
-  /** The kind of run that detects the bug fastest or that it affects. Default: any lock type. */
+  /** The kind of run that the bug affects, or that detects it fastest. Default: any lock type. */
   readonly primitive?: Kind;
   /** The scenario that detects the bug fastest. Default: any. */
   readonly scene?: SceneName;
-  /** Faults that expose the bug fastest, or that don't mask it. Default: all. */
+  /** Faults that expose the bug fastest, or that the checker doesn't accept as an excuse for it. Default: all. */
   readonly faults?: readonly FaultKind[];
   /** A seed known to detect the bug. It's tried first. */
   readonly seed?: number;

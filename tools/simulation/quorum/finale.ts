@@ -12,7 +12,7 @@ interface Finale {
   until(ms: number, done?: () => boolean): Promise<void>;
 }
 
-/** How long an abandoned worker can keep renewing its lease, with a margin. */
+/** How long an abandoned lease can keep renewing itself, in TTLs, with a margin. */
 const MAX_HOLD_TTLS = 10;
 const MARGIN_MS = 60_000;
 /** Retry delay after an `unavailable` error. */

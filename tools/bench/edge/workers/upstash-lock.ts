@@ -2,7 +2,7 @@ import { Lock, type LockCreateConfig } from "@upstash/lock";
 import { Redis } from "@upstash/redis/cloudflare";
 import { POLL_MS, sleep, TTL_MS, worker } from "./worker.ts";
 
-// This Worker also releases in the background, but @upstash/lock can't piggyback reads or writes on lock requests.
+// Releases in the background, like Holdfast. However, @upstash/lock can't piggyback reads or writes on lock requests.
 
 export default worker(({ url, token }, waitUntil) => {
   const redis = new Redis({ url, token, enableTelemetry: false, automaticDeserialization: false });
