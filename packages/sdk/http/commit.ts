@@ -22,20 +22,20 @@ function checkCommit(hold: Hold): void {
   // name.
   if (hold.hasSibling)
     throw invalid(
-      "commit() cannot protect a request that is passed to several wrapped handlers side by side. Wrap the one " +
+      "commit() cannot protect a request that is passed to multiple sibling wrapped handlers. Wrap the " +
         "handler that calls them all, and commit there.",
     );
   // After a crash, the retry reaches this wrapper before any that joined it.
   if (repeatsAfterCutOff(strictestOf(hold.remembers)))
     throw invalid(
-      "commit() says that the handler must not run again, but the option remember lets it run again after a crash, " +
-        "since it returns false for a 500. Remove one of the two. If wrappers share a scope, the outer one's option counts.",
+      "commit() forbids rerunning the handler, but the remember option allows a rerun after a crash by returning " +
+        "false for a 500. Remove commit() or remember. If wrappers share a scope, the outer one's option applies.",
     );
   hold.run.signal.throwIfAborted();
   if (hold.ending === "reusable")
     throw new HoldfastError(
       "lost",
-      "commit() came after a response that lets the next request with this key run. Do not begin the work.",
+      "commit() was called after a response released the key, so a retry can run. Don't start the operation.",
     );
 }
 

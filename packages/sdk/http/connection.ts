@@ -79,5 +79,5 @@ export function clientFor<Args extends readonly unknown[], T>(
 
 function checkStore(maker: string, store: Store | undefined): Store {
   if (typeof store?.run === "function") return store;
-  throw wrongClient(`${maker}: store must be a store, such as restStore({ url, token })`, store);
+  throw wrongClient(`${maker}: store must be a Holdfast store, such as restStore({ url, token })`, store);
 }

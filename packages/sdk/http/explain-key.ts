@@ -27,7 +27,7 @@ export interface ReadableResult {
 
 /** After a crash, nothing is stored until the first retry, whose options are unknown here. */
 const CUT_OFF =
-  "The request was cut off, so its effects are not known. A retry gets the status 409, unless the option remember lets it run again.";
+  "The request was interrupted, so its effects are unknown. A retry gets status 409 unless the remember option lets it run again.";
 
 /** Describes a key, or returns `undefined` if it's free. */
 export async function explainKey(
@@ -67,14 +67,14 @@ async function explainRetry(
 ): Promise<Pick<ExplainedKey, "state" | "meaning" | "retryStatus">> {
   try {
     const { status } = await replayPlain({ ...outline, headers: [] });
-    const meaning = `A retry does not run, and gets the stored response with the status ${status}.`;
+    const meaning = `A retry skips the handler and gets the stored response (status ${status}).`;
     return { state: "remembered", retryStatus: status, meaning };
   } catch (error) {
     if (!(error instanceof Problem)) throw error;
     return {
       state: outline.notKept === "interrupted" ? "interrupted" : "remembered",
       retryStatus: error.status,
-      meaning: `A retry does not run, and gets the status ${error.status}: "${error.message}"`,
+      meaning: `A retry skips the handler and gets status ${error.status}: "${error.message}"`,
     };
   }
 }
@@ -85,7 +85,7 @@ function replayPlain(stored: StoredResponse): Promise<Response> {
 }
 
 const REDACTED =
-  "To see the body and the headers of this response, your key also needs locks:acquire or locks:admin.";
+  "To see this response's body and headers, your API key also needs locks:acquire or locks:admin.";
 
 async function makeReadable(
   json: string,

@@ -75,7 +75,7 @@ export function createGuard<Args extends readonly unknown[]>(
       if (key === undefined && required)
         throw new Problem(
           "key-missing",
-          "This route has found no key in the request, or has not accepted it.",
+          "The request's idempotency key is missing or was rejected.",
         );
       return key;
     }

@@ -79,7 +79,7 @@ export async function handleOnce(
     waiting.stop();
     if (run.interrupted && !repeatsAfterCutOff(strictestOf(claim.remembers))) return INTERRUPTED;
     // The client will retry.
-    if (isAnswered()) throw new NothingDone("the request was answered before its handler began.");
+    if (isAnswered()) throw new NothingDone("a response was sent before the handler started.");
     const hold: Hold = {
       ...claim,
       run,
@@ -97,7 +97,7 @@ export async function handleOnce(
     );
     started.resolve(work);
     const stored = settle(hold, await work.verdict, fingerprints.canonical);
-    if (!stored) throw new NothingDone("the handler gave no response to remember.");
+    if (!stored) throw new NothingDone("the handler produced no response to store.");
     return stored;
   }
 
@@ -176,6 +176,6 @@ function keyReused({ fingerprintHeaders, compareBody }: CheckedOptions): Problem
   const differences = `${compared.slice(0, -1).join(", ")} or ${compared.at(-1)}`;
   return new Problem(
     "key-reused",
-    `This key was used for a request with another ${differences}. Use a new key.`,
+    `This key was used for a request with a different ${differences}. Use a new key.`,
   );
 }

@@ -19,9 +19,9 @@ export function parseIdempotencyKey(header: string): string {
   const value = header.trim();
   const isQuoted = value.startsWith('"');
   const key = isQuoted ? STRING.exec(value)?.[1]?.replaceAll(/\\(["\\])/g, "$1") : value;
-  if (key === undefined) throw malformed("begins with a double quote, but is not one quoted string");
+  if (key === undefined) throw malformed("starts with a double quote but isn't a valid quoted string");
   // Servers join repeated headers with ", ".
-  if (!isQuoted && key.includes(", ")) throw malformed("has several values");
+  if (!isQuoted && key.includes(", ")) throw malformed("has multiple values");
   if (key === "") throw malformed("is empty");
   if (key.length > LONGEST) throw malformed(`has ${key.length} characters`);
   return key;
@@ -41,9 +41,9 @@ export function checkOwnKey(key: unknown): string | undefined {
   if (key === undefined || key === null || key === "") return undefined;
   if (typeof key !== "string" && !Number.isSafeInteger(key)) {
     warnOnce(
-      "the option key must return a string or a whole number, or undefined if the request has no key.",
+      "the option 'key' must return a string or an integer, or undefined if the request has no key.",
     );
-    throw new Problem("key-malformed", "The key of this request is neither a text nor a whole number.");
+    throw new Problem("key-malformed", "The idempotency key must be a string or an integer.");
   }
   if (isFromMissingValue("key", String(key)))
     throw new Problem("key-missing", "A header or field that identifies this request is missing.");
@@ -55,12 +55,12 @@ export function callerByAuthorization(headers: Pick<Headers, "get">): string {
   const authorization = headers.get("authorization");
   if (authorization) return authorization;
   warnOnce(
-    "a request with a key got a 401, since it has no Authorization header. If your callers sign in another way, set " +
-      "the option scope to a function that returns the user's id, or a constant if all callers may see all responses.",
+    "a request with a key got a 401 because it has no Authorization header. If callers sign in another way, set " +
+      "the scope option to a function that returns the user's ID, or a constant if all callers may see all responses.",
   );
   throw new Problem(
     "caller-unknown",
-    "This request has no Authorization header. Sign in, and send it again.",
+    "This request has no Authorization header. Sign in and try again.",
   );
 }
 
@@ -78,12 +78,12 @@ export function checkCaller(caller: unknown): string | number {
   if (typeof caller === "string" && caller !== "" && !isFromMissingValue("scope", caller)) return caller;
   if (typeof caller !== "string" && !NO_CALLER.includes(caller))
     warnOnce(
-      "a request got a 401, since the option scope has returned neither a string nor a number. Such values may look " +
-        "the same for all callers. Return the id of the user, as in String(user.id).",
+      "a request got a 401 because the scope option didn't return a string or number. Other values may look " +
+        "the same for all callers. Return the user's ID, as in String(user.id).",
     );
   throw new Problem(
     "caller-unknown",
-    "This request does not say who has sent it. Sign in, and send it again.",
+    "This request doesn't identify the caller. Sign in and try again.",
   );
 }
 
@@ -92,9 +92,9 @@ function isFromMissingValue(option: "key" | "scope", text: string): boolean {
   const word = findMissingValues(text).find((found) => found !== "NaN");
   if (word === undefined) return false;
   warnOnce(
-    `a request was refused, since the option ${option} has returned a text with "${word}". It was probably made from a ` +
-      "missing header or field, and unrelated requests would get each other's response. If a part is optional, give " +
-      'it a word of your own, as in team ?? "none".',
+    `a request was refused because the ${option} option returned a string containing "${word}", probably from a ` +
+      "missing header or field. Unrelated requests would get each other's responses. If part of the string is " +
+      'optional, give it a default, as in team ?? "none".',
   );
   return true;
 }

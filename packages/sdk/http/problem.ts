@@ -4,14 +4,14 @@ import { ClosedError } from "../runs/closing.ts";
 const PROBLEMS = {
   "key-missing": [400, "Idempotency-Key is missing"],
   "key-malformed": [400, "Idempotency-Key is malformed"],
-  "caller-unknown": [401, "The caller is not known"],
+  "caller-unknown": [401, "The caller is unknown"],
   "in-progress": [409, "A request is outstanding for this Idempotency-Key"],
   "answer-not-kept": [409, "The response for this Idempotency-Key was not stored"],
   "body-too-large": [413, "Content too large"],
   "key-reused": [422, "Idempotency-Key is already used"],
   held: [409, "The resource is locked by another request"],
   lost: [503, "The lock was lost"],
-  unavailable: [503, "The lock store did not answer"],
+  unavailable: [503, "The lock store did not respond"],
   timeout: [504, "The request is taking too long"],
 } as const;
 
@@ -21,10 +21,10 @@ export type RefusalCode = keyof typeof PROBLEMS;
 /** For routes that don't get their key from the header. */
 const TITLES_FOR_OWN_KEY: Partial<Record<RefusalCode, string>> = {
   "key-missing": "The request has no valid key",
-  "key-malformed": "The key of the request is malformed",
-  "in-progress": "A request is outstanding for this key",
+  "key-malformed": "The request's key is malformed",
+  "in-progress": "A request with this key is in progress",
   "answer-not-kept": "The response for this key was not stored",
-  "key-reused": "The key is already used",
+  "key-reused": "The key was already used",
 };
 
 const MIN_PAUSE_S = 1;
@@ -94,14 +94,14 @@ export function problemFor(error: unknown, busy: "in-progress" | "held"): unknow
     const detail =
       busy === "held"
         ? "Another request has the lock. Try again later."
-        : "The first request with this key is still running. Try again later, with the same key.";
+        : "The first request with this key is still running. Try again later with the same key.";
     return new Problem(busy, detail, { retryAfterS, cause: error });
   }
   if (!(error instanceof HoldfastError)) return error;
   const again = { retryAfterS: MIN_PAUSE_S, cause: error };
   const lost = "The lock was lost before the request was completed, so it may or may not have taken effect.";
   if (error.code === "lost") return new Problem("lost", lost, again);
-  if (error instanceof ClosedError) return new Problem("unavailable", "This server is stopping.", again);
+  if (error instanceof ClosedError) return new Problem("unavailable", "This server is shutting down.", again);
   if (error.code !== "unavailable") return error;
   return new Problem("unavailable", "The lock store could not be reached in time.", again);
 }

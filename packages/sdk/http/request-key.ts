@@ -28,7 +28,7 @@ export function onceKeyOf(hash: string, depth: number): string {
 export async function onceKeyOfRequest(caller: string | number, key: string | number): Promise<string> {
   for (const [name, value] of Object.entries({ caller, key }))
     if (typeof value === "string" ? value === "" : !Number.isFinite(value))
-      throw invalid(`onceKeyOfRequest needs the ${name} as a number or a string that is not empty.`);
+      throw invalid(`onceKeyOfRequest needs the ${name} as a number or a non-empty string.`);
   return onceKeyOf(await hashRequest(caller, String(key)), 0);
 }
 

@@ -56,5 +56,5 @@ export async function fieldsOf(form: FormData): Promise<Field[]> {
 }
 
 export function bodyTooLarge(maxBytes: number): Problem {
-  return new Problem("body-too-large", `The body of this request may have at most ${maxBytes} bytes.`);
+  return new Problem("body-too-large", `The request body must not exceed ${maxBytes} bytes.`);
 }

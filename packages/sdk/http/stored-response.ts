@@ -92,27 +92,27 @@ export async function replay(kept: StoredResponse, request: Pick<RequestHead, "h
   if (version !== 1)
     throw new Problem(
       "answer-not-kept",
-      "The request with this key was completed. A newer version of Holdfast stored its response, which this version cannot read.",
+      "The request with this key completed, but this version of Holdfast can't read the response, which a newer version stored.",
     );
   if ("notKept" in kept) {
     if (kept.notKept === "interrupted")
       throw new Problem(
         "answer-not-kept",
-        "The first request with this key was interrupted, so it may or may not have taken effect. It is not repeated. " +
+        "The first request with this key was interrupted, so it may or may not have taken effect. It won't be rerun. " +
           "Check whether it took effect, and use a new key if not.",
       );
     // This is stored when the stream begins.
     if (kept.notKept === "streamed")
       throw new Problem(
         "answer-not-kept",
-        `The request with this key got a stream with status ${kept.status}, which cannot be repeated. ` +
-          "It is not known whether the stream was completed. Check whether the request took effect.",
+        `The request with this key got a streamed response with status ${kept.status}, which can't be replayed. ` +
+          "The stream may not have finished. Check whether the request took effect.",
       );
     const why = kept.notKept === "too-large" ? "was too large to store" : "was not stored";
     const withStatus = kept.status > 0 ? ` with status ${kept.status}` : "";
     throw new Problem(
       "answer-not-kept",
-      `The request with this key was completed${withStatus}. Its response ${why}, so it cannot be repeated.`,
+      `The request with this key completed${withStatus}. The response ${why}, so it can't be replayed.`,
     );
   }
   const { status, text, base64 } = kept;

@@ -13,7 +13,7 @@ export async function withTimeout<T>(timeoutMs: number | undefined, work: Promis
   if (timeoutMs === undefined) return work;
   const settled = new AbortController();
   const timeUp = sleep(systemClock, timeoutMs, settled.signal).then(() => {
-    const detail = `The request was not completed within ${timeoutMs} ms. It is still running, and may take effect.`;
+    const detail = `The request didn't finish within ${timeoutMs} ms. It is still running and may take effect.`;
     throw new Problem("timeout", detail);
   });
   try {

@@ -24,7 +24,7 @@ export function parseKeepRule<T>(keep: number | ((result: T) => number) = DAY_MS
   if (typeof keep === "function")
     return { of: (result) => ask(keep, result), withoutResultMs: DAY_MS, recordMs: DAY_MS, mayBeZero: true };
   const { min, max } = TASK_LIMITS.keepForMs;
-  const keepForMs = keep === 0 ? 0 : checkMs("keepForMs", keep, min, max, " (or 0, to keep nothing)");
+  const keepForMs = keep === 0 ? 0 : checkMs("keepForMs", keep, min, max, " (or 0 to store nothing)");
   return {
     of: () => ({ keepForMs }),
     withoutResultMs: keepForMs,
@@ -39,9 +39,9 @@ function ask<T>(keep: (result: T) => number, result: T): Keeping {
   try {
     ms = keep(result);
   } catch (cause) {
-    return keptByDefault("has thrown", { cause });
+    return keptByDefault("threw an error", { cause });
   }
-  if (typeof ms !== "number") return keptByDefault(`returned a value of the type ${typeof ms}`);
+  if (typeof ms !== "number") return keptByDefault(`returned a value of type ${typeof ms}`);
   if (Number.isNaN(ms)) return keptByDefault("returned NaN");
   return { keepForMs: ms <= 0 ? 0 : Math.min(Math.max(Math.floor(ms), min), max) };
 }
@@ -49,7 +49,7 @@ function ask<T>(keep: (result: T) => number, result: T): Keeping {
 /** Keeps the result despite the error, because the caller's retry would otherwise repeat completed work. */
 function keptByDefault(what: string, options: { readonly cause?: unknown } = {}): Keeping {
   const message =
-    `keepForMs ${what}: it must return a number of milliseconds for every result. The work has been done, and later ` +
-    "calls get its result for 24 hours, or until once.forget.";
+    `keepForMs ${what}: it must return a number of milliseconds for every result. Your function ran, and later ` +
+    "calls get its result for 24 hours or until you call once.forget.";
   return { keepForMs: DAY_MS, mistake: new HoldfastError("invalid-argument", message, options) };
 }

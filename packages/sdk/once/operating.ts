@@ -28,11 +28,11 @@ export interface KeyReport {
 
 /** What each state means for the next call, as shown in the CLI and dashboard. */
 export const MEANINGS: Readonly<Record<KeyReport["state"], string>> = {
-  remembered: "Calls with this key get the stored result, and do not run.",
-  running: "A call is running, and no other starts meanwhile.",
-  failed: "The latest call has failed. The next one runs again.",
+  remembered: "Calls with this key get the stored result without running.",
+  running: "A call is running. No other can start until it ends.",
+  failed: "The latest call failed. The next one will run.",
   interrupted:
-    "The latest call was cut off, so its effects are not known. The next call of once runs again, but by default a request does not.",
+    "The latest call was interrupted, so its effects are unknown. The next once() call will run, but by default an HTTP retry won't.",
 };
 
 /** Returns `undefined` for a free key. The result is only fetched when requested. */
@@ -79,10 +79,10 @@ export function canBeKey(text: string): boolean {
 export type Forgetting = "forgotten" | "free" | "running" | "changed";
 
 export const NOT_FORGOTTEN: Readonly<Record<Exclude<Forgetting, "forgotten">, string>> = {
-  free: "Nothing is remembered for this key.",
+  free: "Nothing is stored for this key.",
   running:
-    "A call with this key is running, so nothing was forgotten. A call that has crashed counts as running until its lockAtMostForMs is over.",
-  changed: "The key has run again meanwhile, so nothing was forgotten.",
+    "A call with this key is running, so nothing was cleared. A crashed call counts as running until its lockAtMostForMs has passed.",
+  changed: "Another call with this key has since run, so nothing was cleared.",
 };
 
 /**

@@ -35,7 +35,7 @@ export async function forget<T>(
   const ask = { once: checkKey(key), id: randomToken(clock) };
   const { onlyIf } = checkKnown(options, ["onlyIf"], "once.forget option");
   checkFunction("onlyIf", onlyIf);
-  if (!commands.forget) throw invalid("once.forget needs a backend whose commands include forget.");
+  if (!commands.forget) throw invalid("once.forget needs a backend with a forget command.");
   if (!onlyIf) return naming(key, commands.forget(ask, {}));
 
   const record = await read(context, key);

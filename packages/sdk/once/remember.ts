@@ -14,7 +14,7 @@ export class FailedThrow extends Error {
   readonly thrown: unknown;
 
   constructor(thrown: unknown, status: number) {
-    super(`the function threw a response with the status ${status}.`);
+    super(`the function threw a response with status ${status}.`);
     this.thrown = thrown;
   }
 }

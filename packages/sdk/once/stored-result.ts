@@ -50,6 +50,6 @@ export type Decoded<T> =
 export function decode<T>({ result, resultTypes, remembered }: Succeeded): Decoded<T> {
   if (resultTypes === THROWN) return { thrown: decodeResult(result) as StoredThrow };
   if (!remembered && resultTypes === undefined)
-    return { result: undefined as T, resultDropped: "it was too long, or not data" };
+    return { result: undefined as T, resultDropped: "it was too large or not serializable" };
   return { result: decodeResult(result, resultTypes) as T };
 }

@@ -35,7 +35,7 @@ export interface Closable {
 /** Thrown when a function didn't run because its client is closed. Another process can run it. */
 export class ClosedError extends HoldfastError {
   constructor(maker: string) {
-    super("invalid-argument", `this client of ${maker} is closed. Create a new one to go on.`);
+    super("invalid-argument", `this ${maker} client is closed. Create a new one.`);
   }
 }
 

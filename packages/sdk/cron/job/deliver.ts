@@ -77,9 +77,9 @@ async function runOccurrence<T>(context: JobContext, run: ParsedRun, fn: Work<T>
 
 function warnOfGuess({ task }: ParsedRun): void {
   console.warn(
-    `holdfast: the job ${JSON.stringify(task.job)} was started at ${task.occurrence}, which is no time of its schedule ` +
-      "in UTC. It counts as a run of its own, in case the scheduler uses another time zone, so a duplicate at this " +
-      "time would run too. Pass the scheduler's zone as timeZone, also if it is UTC.",
+    `holdfast: the job ${JSON.stringify(task.job)} started at ${task.occurrence}, which doesn't match ` +
+      "its schedule in UTC. In case the scheduler uses another time zone, this counts as a separate run, so a " +
+      "duplicate at this time would run too. Set timeZone to the scheduler's zone, even if it's UTC.",
   );
 }
 
@@ -87,7 +87,7 @@ function warnOfGuess({ task }: ParsedRun): void {
 async function reopen(context: Context, { task, plan, fingerprint }: ParsedRun): Promise<void> {
   const { commands } = context;
   if (!commands.reopen)
-    throw invalid("force needs a backend with the command reopen: add it, or pass a new occurrence.");
+    throw invalid("force needs a backend with a reopen command: add one, or pass a new occurrence.");
   // An occurrence with this ID may belong to a different schedule.
   const known = fingerprint === "" ? undefined : await createStartRequests(context, plan).askOnArrival();
   if (known?.state === "mismatch") throw mismatchError(plan);

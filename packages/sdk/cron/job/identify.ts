@@ -54,8 +54,8 @@ export function identify(options: CronRunOptions, wallMs: number, origin: Origin
 function identifyTick({ lockAtLeastForMs }: CronRunOptions, wallMs: number): Delivery {
   if (!lockAtLeastForMs)
     throw invalid(
-      "cron.run needs an occurrence, or a schedule to derive it from. For a job on a plain interval, pass " +
-        "lockAtLeastForMs, a little shorter than the interval.",
+      "cron.run needs an occurrence, or a schedule to derive it from. For a job on a fixed interval, set " +
+        "lockAtLeastForMs to slightly less than the interval.",
     );
   return { occurrence: occurrenceOfTick(wallMs), schedule: undefined, fired: undefined, isTick: true };
 }

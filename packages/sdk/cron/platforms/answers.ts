@@ -3,13 +3,13 @@ import { FailedResponse, isResponse } from "../../runs/results/response-rule.ts"
 import type { Outcome } from "../job/outcome.ts";
 
 const REASONS = {
-  running: "it is running elsewhere, and may still fail. Deliver it again, or set whenRunning to wait.",
+  running: "it's running elsewhere and may still fail. Retry, or set whenRunning to 'wait'.",
   overlap:
-    "another occurrence of the job is running. Deliver it again, set overlap to queue, or raise waitMs.",
-  "too-soon": "another occurrence started less than lockAtLeastForMs ago. Deliver it again later.",
+    "another occurrence of the job is running. Retry later, set overlap to 'queue', or raise waitMs.",
+  "too-soon": "another occurrence started less than lockAtLeastForMs ago. Retry later.",
   succeeded:
-    "this delivery fits no time of the schedule, and the latest one has already succeeded. Check that schedule and " +
-    "timeZone are those of the scheduler. To run it again by hand, pass force.",
+    "this call doesn't match a scheduled time, and the latest scheduled run already succeeded. Check that schedule " +
+    "and timeZone match your scheduler. To rerun the job manually, pass force.",
 };
 
 const NO_STORE = { "cache-control": "no-store" };
@@ -73,7 +73,7 @@ function asJson(result: unknown): object {
       JSON.stringify({ result }, (_, value) => (typeof value === "bigint" ? String(value) : value)),
     );
   } catch {
-    return { detail: "the function's result is left out, since it cannot be written as JSON." };
+    return { detail: "the function's result was omitted because it isn't JSON-serializable." };
   }
 }
 
@@ -94,7 +94,7 @@ function asJson(result: unknown): object {
  */
 export function requireDone<O extends Outcome<unknown>>(outcome: O): O {
   if (isDone(outcome)) return outcome;
-  const which = `the run ${outcome.occurrence} of the job ${JSON.stringify(outcome.job)}`;
+  const which = `run ${outcome.occurrence} of job ${JSON.stringify(outcome.job)}`;
   if (outcome.outcome === "skipped")
     throw new HoldfastError(
       outcome.why === "succeeded" ? "refused" : "timeout",
@@ -102,7 +102,7 @@ export function requireDone<O extends Outcome<unknown>>(outcome: O): O {
     );
   const error = "error" in outcome ? outcome.error : undefined;
   if (error instanceof Error) throw error;
-  throw new HoldfastError("refused", `${which} failed: ${String(error ?? "no attempt is left")}`);
+  throw new HoldfastError("refused", `${which} failed: ${String(error ?? "no attempts left")}`);
 }
 
 /** Whether the work is done, so the scheduler doesn't need to retry. */

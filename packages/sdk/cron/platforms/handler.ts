@@ -247,7 +247,7 @@ function createContext(
 /** A crashed run logs nothing, so this line is the only explanation of why the job is late. */
 function logWait(event: Extract<CronEvent, { type: "contended" }>): void {
   console.info(
-    `holdfast: another run holds the lock ${JSON.stringify(event.name)}. If that run has crashed, the lock is free ` +
+    `holdfast: another run holds the lock ${JSON.stringify(event.name)}. If that run crashed, the lock expires ` +
       `in ${Math.ceil(event.freeInMs / 1000)} s.`,
   );
 }

@@ -25,8 +25,8 @@ export async function findJobName<Args extends unknown[]>(
 /** Rejects an authorized request that has no job name. The handler isn't called, because no lock would protect it. */
 export function refuseNameless(maker: string): Response {
   const detail =
-    `${maker} ran nothing, since the function that names the job returned no text, or one made from undefined or ` +
-    "null. Check the path and the query that the scheduler calls, and that the function knows this task.";
+    `${maker} ran nothing because the job name function returned no name, or one that contains undefined or ` +
+    "null. Check the path and query that the scheduler calls, and that the function handles this job.";
   console.error(`holdfast: ${detail}`);
   return answerJson(400, { outcome: "error", code: "invalid-argument", detail });
 }

@@ -55,11 +55,11 @@ function limitError({ ms, setting }: TimeLimit, stage: Stage): HoldfastError {
   const advice = {
     connecting: "The handler didn't start, because the database didn't respond. Check that it's reachable",
     waiting: "The handler didn't start, because another run held the lock. Lower waitMs",
-    running: "Shorten the work",
+    running: "Speed up the job",
   }[stage];
   return new HoldfastError(
     stage === "connecting" ? "unavailable" : "timeout",
-    `the platform is about to end this delivery, after ${ms} ms. ${advice}, or if the platform allows more time, ` +
+    `the platform is about to stop this invocation after ${ms} ms. ${advice}, or if the platform allows more time, ` +
       `raise ${setting}.`,
   );
 }

@@ -32,18 +32,18 @@ const SEVEN: readonly Field[] = ["second", "minute", "hour", "day of month", "mo
 const TRIGGERS: Dialect = { forms: [FIVE], count: "5", quartz: true, utcOnly: true };
 
 export const DIALECT: Readonly<Record<ScheduleDialect, Dialect>> = {
-  cron: { forms: [FIVE, SIX], count: "5, or 6 with seconds in front", quartz: false, utcOnly: false },
+  cron: { forms: [FIVE, SIX], count: "5 (or 6, with seconds first)", quartz: false, utcOnly: false },
   cloudflare: TRIGGERS,
   deno: TRIGGERS,
   aws: {
     forms: [SIX_TO_YEAR],
-    count: "6, of which the last is the year",
+    count: "6 (with the year last)",
     quartz: true,
     utcOnly: false,
   },
   quartz: {
     forms: [SIX, SEVEN],
-    count: "6 with seconds in front, or 7 with the year",
+    count: "6 (with seconds first) or 7 (plus the year)",
     quartz: true,
     utcOnly: false,
   },
@@ -86,7 +86,7 @@ export function readExpression(schedule: unknown, dialect: ScheduleDialect | und
   const [, zone, text = ""] = /^(?:(?:CRON_)?TZ=(\S+) )?(.*)$/.exec(tidy(schedule)) ?? [];
   if (/^(rate\(|at\(|@every |@reboot$)/i.test(text))
     throw invalid(
-      `schedule ${text} has no fixed times: omit schedule, and pass the time or id of the event as occurrence.`,
+      `schedule ${text} has no fixed times: omit schedule, and pass the event's time or ID as occurrence.`,
     );
   const aws = /^cron\((.*)\)$/i.exec(text)?.[1];
   const fields = (aws ?? text).trim().split(" ");
@@ -99,7 +99,7 @@ function nameFields({ forms, count }: Dialect, fields: readonly string[]): reado
   const names = forms.find(({ length }) => length === fields.length);
   if (!names)
     throw invalid(
-      `schedule cannot be read: it has ${fields.length} field${fields.length === 1 ? "" : "s"}, not ${count}.`,
+      `schedule is invalid: it has ${fields.length} field${fields.length === 1 ? "" : "s"} but needs ${count}.`,
     );
   return names;
 }
@@ -131,8 +131,8 @@ export function ambiguousDays(days: string): Error {
     days.replace(/(?<![#/])\d/g, (day) => String((Number(day) % 7) + 1)),
   );
   return invalid(
-    `schedule has weekdays as numbers: ${days} means ${fromZero} in cron, but ${fromOne} for Cloudflare, Deno, AWS and Quartz. ` +
-      "Write names, or set dialect.",
+    `schedule has ambiguous weekdays: ${days} means ${fromZero} in cron, but ${fromOne} for Cloudflare, Deno, AWS and Quartz. ` +
+      "Use day names, or set dialect.",
   );
 }
 

@@ -32,9 +32,9 @@ export function parseTime(given: string): number | undefined {
   if (NAMED.test(text)) return checked(Date.parse(text), text);
   const parts = TIME.exec(text);
   if (!parts) {
-    if (LOCAL.test(text)) throw invalid(`occurrence ${text} is ambiguous: write it as 2026-11-21T02:00:00Z.`);
+    if (LOCAL.test(text)) throw invalid(`occurrence ${text} is ambiguous: write it like 2026-11-21T02:00:00Z.`);
     if (TIMELIKE.test(text))
-      throw invalid(`occurrence ${text} is a time in an unknown format: write it as 2026-11-21T02:00:00Z.`);
+      throw invalid(`occurrence ${text} has an unknown time format: write it like 2026-11-21T02:00:00Z.`);
     return undefined;
   }
   const [, year, dash, month, day, between, hour, minute = "00", second = "00", fraction = "", zone] = parts;
@@ -57,7 +57,7 @@ function checked(ms: number, text: string): number {
 
 function noSuchTime(text: string): Error {
   return invalid(
-    `occurrence ${text} looks like a time, but there is no such date or time after 1970: write it as 2026-11-21T02:00:00Z.`,
+    `occurrence ${text} looks like a time, but isn't a valid date and time after 1970: write it like 2026-11-21T02:00:00Z.`,
   );
 }
 

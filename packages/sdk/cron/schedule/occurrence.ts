@@ -25,7 +25,7 @@ export function namedOccurrence(given: Date | string, latestMs: number): Occurre
   const id = new Date(scheduledAt).toISOString();
   if (scheduledAt > latestMs)
     throw invalid(
-      `occurrence ${id} is in the future by this machine's clock; pass the time for which the run was scheduled.`,
+      `occurrence ${id} is in the future according to this machine's clock; pass the run's scheduled time.`,
     );
   return { id, scheduledAt };
 }
@@ -50,7 +50,7 @@ function checkId(given: string): string {
 
 function noOccurrence(): Error {
   return invalid(
-    `occurrence must be a Date, an ISO time, or an id of 1 to ${TASK_LIMITS.occurrenceLength} UTF-16 units without control characters.`,
+    `occurrence must be a Date, an ISO time, or an ID of 1 to ${TASK_LIMITS.occurrenceLength} UTF-16 units without control characters.`,
   );
 }
 

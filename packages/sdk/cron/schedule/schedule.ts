@@ -60,7 +60,7 @@ function createSchedule(expression: Expression, timeZone: string): Schedule {
   const { text, times } = parse(expression, timeZone);
   // An expression can be valid but never match, such as February 30.
   if (times.after(0) === undefined)
-    throw invalid("schedule never runs: there is no such day. Check its day of month and its month.");
+    throw invalid("schedule never runs: its date doesn't exist. Check the day of month and month.");
   const hasOwnZone = expression.timeZone !== undefined || DIALECT[expression.dialect].utcOnly;
   return { text, timeZone, hasOwnZone, ...times };
 }
@@ -96,7 +96,7 @@ function chooseZone({ dialect, timeZone: inFront }: Expression, given: string | 
   if (given !== undefined && inFront !== undefined && checkZone(inFront) !== zone)
     throw invalid(`schedule has the time zone ${inFront}, but timeZone is ${zone}: set only one of them.`);
   if (DIALECT[dialect].utcOnly && !/^(etc\/)?(utc|gmt|uct|zulu)$/i.test(zone))
-    throw invalid(`timeZone must be UTC with the dialect ${dialect}.`);
+    throw invalid(`timeZone must be UTC with the ${dialect} dialect.`);
   return zone;
 }
 
@@ -112,9 +112,9 @@ function parse(expression: Expression, timeZone: string): { text: string; times:
   } catch {
     if (names.length === 0)
       throw invalid(
-        `schedule ${JSON.stringify(fields.join(" "))} is not a nickname such as @hourly, @daily or @weekly.`,
+        `schedule ${JSON.stringify(fields.join(" "))} isn't a known alias like @hourly, @daily, or @weekly.`,
       );
-    throw invalid(`schedule cannot be read: ${describeMistake(expression, open)}.`);
+    throw invalid(`schedule is invalid: ${describeMistake(expression, open)}.`);
   }
 }
 
@@ -135,7 +135,7 @@ function describeMistake(
     try {
       open(fields.map((_, at) => (at === i ? field : "*")));
     } catch {
-      return `its field for the ${names[i] ?? "year"}, ${JSON.stringify(field)}, is invalid or out of range`;
+      return `its ${names[i] ?? "year"} field, ${JSON.stringify(field)}, is malformed or out of range`;
     }
   }
   return "its fields contradict each other";

@@ -32,13 +32,13 @@ export function checkZone(timeZone: unknown): string {
   const zone = typeof timeZone === "string" ? tidy(timeZone) : "";
   if (/^[a-z]{2,4}$/i.test(zone) && !SHORT_NAMES.test(zone)) {
     const meant = SUGGESTIONS[zone.toUpperCase()] ?? "a name such as Europe/Berlin";
-    throw invalid(`timeZone ${zone} is an abbreviation, not a zone of the IANA database: write ${meant}.`);
+    throw invalid(`timeZone ${zone} is an abbreviation, not an IANA time zone: use ${meant}.`);
   }
   try {
     new Intl.DateTimeFormat("en", { timeZone: zone });
   } catch {
     throw invalid(
-      "timeZone must be a zone of the IANA database, such as Europe/Berlin, or Etc/GMT-1 for UTC+1.",
+      "timeZone must be an IANA time zone, such as Europe/Berlin, or Etc/GMT-1 for UTC+1.",
     );
   }
   return zone;

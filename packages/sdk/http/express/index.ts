@@ -58,7 +58,7 @@ export function idempotent<Handler extends NodeHandler>(
           passOn(SKIPS.includes(error) ? undefined : error, () => next(error)),
         );
       },
-    }).catch((error: unknown) => next(error || new Error("The handler has rejected without an error.")));
+    }).catch((error: unknown) => next(error || new Error("The handler rejected without an error.")));
   }
   return wrapped as Handler;
 }

@@ -19,8 +19,8 @@ export function requestOf([first]: readonly unknown[]): Request {
   const request = isRequest(first) ? first : (first as Event | undefined)?.request;
   if (isRequest(request)) return request;
   throw invalid(
-    "idempotent: the handler's first argument must be a Request, or have one as request. For other handlers, import " +
-      "from holdfast/idempotency/express or holdfast/idempotency/fastify. In Hono, pass c.req.raw.",
+    "idempotent: the handler's first argument must be a Request or have a request property. For other handlers, " +
+      "import from holdfast/idempotency/express or holdfast/idempotency/fastify. In Hono, pass c.req.raw.",
   );
 }
 

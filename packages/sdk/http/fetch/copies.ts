@@ -10,7 +10,7 @@ import { bodyTooLarge } from "../request.ts";
 export async function readBytes(request: Request, maxBytes: number): Promise<Bytes> {
   if (request.bodyUsed)
     throw invalid(
-      "idempotent: the body of the request was already read. Before the handler, read it from request.clone().",
+      "idempotent: the request body was already read. To read it before the handler, use request.clone().",
     );
   const body = await readUpTo(cloneOf(request).body, maxBytes);
   if ("whole" in body) return body.whole;

@@ -196,7 +196,7 @@ function lockClients<E extends Env>(options: LockRouteOptions<E>): (c: Context<E
   const { locks } = options;
   if (typeof locks === "function") return locks;
   if (typeof locks?.acquire !== "function")
-    throw invalid("locks must be a client of locks, such as createLocks(), or a function that returns one.");
+    throw invalid("locks must be a lock client, such as createLocks(), or a function that returns one.");
   return () => locks;
 }
 

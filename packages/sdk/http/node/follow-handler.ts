@@ -110,8 +110,8 @@ export function followHandler<Given extends object>(
 
   /** Rejects if the handler's outcome is unknown. */
   async function judge(recorded: Recorded | undefined): Promise<Verdict> {
-    if (!recorded) throw new Error("the response was cut off.");
-    if (hasTimedOut()) throw new Error("the response is that of the framework's timeout.");
+    if (!recorded) throw new Error("the response was interrupted.");
+    if (hasTimedOut()) throw new Error("the framework sent a timeout response.");
     const { status } = recorded;
     const response = toResponse(recorded);
     // Even a response without a body isn't finished when its headers are written.
@@ -124,13 +124,13 @@ export function followHandler<Given extends object>(
     const said = error ? meaningOf(error) : response;
     const isFreeing = freesKey(said, rules);
     if (mayBeFromTheFront({ status, headers: response.headers }, isFreeing))
-      throw new Error("the response may be that of a timeout in front.");
+      throw new Error("the response may be from timeout middleware.");
     if (!isFreeing) return kept;
     // Stopping delivers the withheld `finish` and `close` events, which the handler may be waiting for.
     recording.stop();
     // A timeout inside the handler may also have set this status.
     if (mayBeTimeout(said.status) && !invitesRetry(said) && said.status !== (await lastAct.known))
-      throw new Error("the refusal may be a timeout's.");
+      throw new Error("the error status may be from a timeout.");
     return undefined;
   }
 

@@ -71,7 +71,7 @@ export function record(
   /** Marks the recording as interrupted, unless the response has ended. */
   function cutOff(): void {
     begun.resolve(undefined);
-    copy?.error(new Error("the response was cut off."));
+    copy?.error(new Error("the response was interrupted."));
     copy = undefined;
   }
 

@@ -97,7 +97,7 @@ function asText(parsed: unknown): string {
     return toJson(parsed) ?? "";
   } catch {
     throw invalid(
-      "idempotent: the parsed body is not plain data, so it cannot be compared with the first one. Set the option " +
+      "idempotent: the parsed body isn't plain data, so it can't be compared with the first request's. Set " +
         'compareBody to false, or with @fastify/multipart, set attachFieldsToBody to "keyValues".',
     );
   }

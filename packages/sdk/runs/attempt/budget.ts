@@ -48,7 +48,7 @@ export function ttlWithin(
   if (givenMs === undefined) return Math.min(Math.max(defaultMs, minMs), lockAtMostForMs);
   if (givenMs < minMs)
     throw invalid(
-      `maxRequests allows ${renewals} renewals within lockAtMostForMs: use a ttlMs of ${minMs} or more, or leave it out.`,
+      `maxRequests allows only ${renewals} renewals within lockAtMostForMs: set ttlMs to at least ${minMs} or omit it.`,
     );
   return givenMs;
 }

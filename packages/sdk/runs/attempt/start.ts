@@ -107,10 +107,10 @@ export const MAX_STALE_LEASES = 3;
 export function mismatchError({ lockName }: Plan): HoldfastError {
   return new HoldfastError(
     "kind-mismatch",
-    `lock ${JSON.stringify(lockName)} was used with another fingerprint, for a different request.`,
+    `lock ${JSON.stringify(lockName)} was already used for a request with a different fingerprint.`,
   );
 }
 
 export function unknownStateError(): HoldfastError {
-  return new HoldfastError("unavailable", "the store did not return the state of the task.");
+  return new HoldfastError("unavailable", "the store did not return the task's state.");
 }

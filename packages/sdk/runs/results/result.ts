@@ -35,9 +35,9 @@ export function encodeResult(result: unknown, maxLength: number, notation = FIRS
   } catch (error) {
     return refusalFor(error);
   }
-  if (json === undefined) return { json: null, refusal: "it is not data" };
+  if (json === undefined) return { json: null, refusal: "it is not serializable" };
   if (json.length > maxLength)
-    return { json: null, refusal: `it has ${json.length} characters of JSON, of at most ${maxLength}` };
+    return { json: null, refusal: `its JSON has ${json.length} characters, but the limit is ${maxLength}` };
   return { json, types: walk.typed.length > 0 ? `[${walk.typed.join()}]` : undefined };
 }
 
@@ -68,7 +68,7 @@ function toJsonValue(value: unknown, walk: Walk): unknown {
     count(walk, typeof value === "string" ? value.length + 1 : 1);
     return value;
   }
-  if (walk.parents.has(value)) throw new Error("it contains itself");
+  if (walk.parents.has(value)) throw new Error("it has a circular reference");
   walk.parents.add(value);
   const encoded = encodeByType(value, walk);
   walk.parents.delete(value);
@@ -114,14 +114,14 @@ function count(walk: Walk, characters: number): void {
 }
 
 function checkRoom({ length, maxLength }: Walk, characters: number): void {
-  if (length + characters > maxLength) throw new Error(`it has more than ${maxLength} characters of JSON`);
+  if (length + characters > maxLength) throw new Error(`its JSON exceeds ${maxLength} characters`);
 }
 
 function noteType(walk: Walk, type: string): void {
   const entry = JSON.stringify([walk.path, type]);
   walk.typed.push(entry);
   walk.typesLength += entry.length + 1;
-  if (walk.typesLength > MAX_TYPES_LENGTH) throw new Error("it has too many values that are not JSON");
+  if (walk.typesLength > MAX_TYPES_LENGTH) throw new Error("it has too many non-JSON values");
 }
 
 function isPlainValue(value: unknown): boolean {

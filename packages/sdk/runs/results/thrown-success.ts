@@ -102,6 +102,6 @@ export function recreateThrow(stored: StoredThrow): unknown {
     });
   const message =
     "An earlier call with this key ended with SvelteKit's redirect() or error(). SvelteKit accepts only its own " +
-    "objects: pass the option rethrow to once.";
+    "objects: pass the rethrow option to once.";
   return Object.assign(new Error(message), { status, location });
 }

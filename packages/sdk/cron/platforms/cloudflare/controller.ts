@@ -15,8 +15,8 @@ export interface Controller extends CloudflareTrigger {
 export function checkArguments(trigger: CloudflareTrigger | undefined, ctx: object | undefined): void {
   if (trigger?.scheduledTime === undefined || !ctx)
     throw invalid(
-      "the handler of cloudflareCron needs the arguments that Cloudflare passes: ({ cron, scheduledTime }, env, ctx). " +
-        "To do the work without a trigger, as from a route or a test, call the function that it wraps.",
+      "the cloudflareCron handler needs the arguments that Cloudflare passes: ({ cron, scheduledTime }, env, ctx). " +
+        "To run the job without a trigger, such as from a route or test, call the unwrapped function.",
     );
 }
 

@@ -138,7 +138,7 @@ function handleJobs(jobs: Jobs, shared: AnyOptions = {}): AnyScheduled {
     typeof job?.schedule === "string" && typeof job.run === "function";
   if (entries.length === 0 || !entries.every(([, job]) => isComplete(job)) || typeof shared !== "object")
     throw invalid(
-      "cloudflareCron needs a name and a function, or each job with its trigger and its function: " +
+      "cloudflareCron needs a name and a function, or a schedule and a run function for each job: " +
         'cloudflareCron({ report: { schedule: "0 3 * * *", run: fn } }).',
     );
   const handlers = entries.map(([name, { run, ...own }]) => ({
@@ -165,9 +165,9 @@ function normalize(expression: string): string {
 }
 
 function noJobError({ cron }: CloudflareTrigger, jobs: Jobs): Error {
-  const known = Object.entries(jobs).map(([name, { schedule }]) => `${name} has "${schedule}"`);
+  const known = Object.entries(jobs).map(([name, { schedule }]) => `${name} uses "${schedule}"`);
   const cause = cron
-    ? `no job of cloudflareCron has the trigger "${cron}". Add one, or remove the trigger from the Worker's configuration`
-    : "this call names no trigger, so cloudflareCron cannot choose a job. With wrangler dev, add ?cron=… to the URL";
+    ? `no cloudflareCron job matches the trigger "${cron}". Add a job, or remove the trigger from the Worker's config. Jobs`
+    : "cloudflareCron can't choose a job without a cron expression. With wrangler dev, add ?cron=… to the URL. Jobs";
   return invalid(`${cause}: ${known.join(", ")}.`);
 }

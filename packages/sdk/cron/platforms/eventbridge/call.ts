@@ -29,7 +29,7 @@ export async function callHandler<Event, Context, Result>(
   });
   const { statusCode: status } = Object(result) as { readonly statusCode?: unknown };
   if (typeof status === "number" && endingOf({ status }) !== "done")
-    throw new UndoneWork(`the handler returned the statusCode ${status}.`, { status });
+    throw new UndoneWork(`the handler returned statusCode ${status}.`, { status });
   return result;
 }
 

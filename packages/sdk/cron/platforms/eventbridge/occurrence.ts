@@ -28,7 +28,7 @@ export function fromEventBridge(event: ScheduledEvent): {
   const job = (RULE.exec(arn) ?? SCHEDULE.exec(arn))?.[1];
   if (job === undefined || typeof event.time !== "string" || event.time === "")
     throw invalid(
-      "fromEventBridge needs an event with a time, and with the ARN of its rule or schedule in resources. For EventBridge Scheduler, " +
+      "fromEventBridge needs an event with a time field and a rule or schedule ARN in resources. For EventBridge Scheduler, " +
         'set the input to {"time": "<aws.scheduler.scheduled-time>", "resources": ["<aws.scheduler.schedule-arn>"]}.',
     );
   return { job, occurrence: event.time };

@@ -18,7 +18,7 @@ export function fromQStash(
   const schedule = headers.get("upstash-schedule-id") ?? job;
   if (!occurrence || !schedule)
     throw invalid(
-      `fromQStash found no ${occurrence ? "upstash-schedule-id: name the job" : "upstash-message-id: is this a request of QStash?"}`,
+      `fromQStash found no ${occurrence ? "upstash-schedule-id: pass a job name" : "upstash-message-id: is this request from QStash?"}`,
     );
   return { job: schedule, occurrence };
 }

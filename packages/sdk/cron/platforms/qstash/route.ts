@@ -158,7 +158,7 @@ function findResult(returned: unknown, incoming: Incoming): unknown {
 async function requireSuccess(call: Promise<unknown>): Promise<unknown> {
   const result = await call.catch((error: unknown) => {
     const status = asThrownSuccess(error)?.stored.status;
-    throw status ? new Error(`the handler threw a response with the status ${status}.`) : error;
+    throw status ? new Error(`the handler threw a response with status ${status}.`) : error;
   });
   if (isResponse(result) && !result.ok) throw new FailedResponse(result);
   return result;

@@ -18,8 +18,8 @@ export async function awaitEnd(
   const isLate = Promise.race([exchange.closed(), aborted]).then(() => true);
   if (await Promise.race([ended.then(() => false), isLate]))
     console.warn(
-      `holdfast: the handler of ${job} ${occurrence} has returned without ending its response. Unless it still does, ` +
-        "the run counts as crashed, and its work may be repeated. End the response on every path, as with res.end().",
+      `holdfast: the handler for ${job} ${occurrence} returned without ending its response. If the response never ` +
+        "ends, the run counts as crashed and may be repeated. End it on every code path, such as with res.end().",
     );
   await ended;
 }

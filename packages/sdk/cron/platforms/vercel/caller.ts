@@ -8,9 +8,9 @@ const FUNCTION_TARGET =
 export function refuseCaller(maker: string, headers: Headers, secrets: readonly string[]): Response {
   if (secrets.length === 0)
     console.error(
-      `holdfast: ${maker} refuses every request, since CRON_SECRET is not set. Set it in the project's environment ` +
+      `holdfast: ${maker} refuses every request because CRON_SECRET isn't set. Set it in the project's environment ` +
         "variables to 16 or more random characters; Vercel then sends it with each run. If your framework keeps .env " +
-        "out of process.env, as SvelteKit and Astro do in development, pass its variables as the option env. " +
+        "out of process.env, as SvelteKit and Astro do in development, pass its variables as the env option. " +
         FUNCTION_TARGET,
     );
   else if (headers.has("authorization"))

@@ -23,8 +23,8 @@ const USUAL_LIMIT_MS = 5 * MINUTE_MS;
 export const LOCK_AT_MOST_FOR_MS = 30 * MINUTE_MS;
 
 const ADVICE =
-  "the latest time of this schedule has already succeeded, so nothing was run. To run the job again by hand, call " +
-  "this route with the secret and without the headers x-vercel-cron-schedule and x-vercel-schedule-expression.";
+  "the latest scheduled run already succeeded, so the job didn't run. To rerun it manually, call " +
+  "this route with the secret and without the x-vercel-cron-schedule and x-vercel-schedule-expression headers.";
 
 type Work = (run: ScheduledRun) => unknown;
 
@@ -109,6 +109,6 @@ async function attemptWork(
 
 /** Timeouts also write to the framework's response, so a possible timeout status isn't treated as a rejection. */
 function errorForStatus(head: { status: number }): Error {
-  const message = `the handler answered with the status ${head.status}.`;
+  const message = `the handler responded with status ${head.status}.`;
   return mayBeTimeout(head.status) ? new Error(message) : new UndoneWork(message, head);
 }

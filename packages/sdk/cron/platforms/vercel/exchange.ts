@@ -75,8 +75,8 @@ export function readExchange(maker: string, [first, second]: readonly unknown[])
       answer: (response) => writeAnswer(response, second),
     };
   throw invalid(
-    `the route of ${maker} was called without a request. It takes a Request, (req, res) of Node, or the event of ` +
-      "SvelteKit, Astro, Nuxt or Hono. In another framework, call it with a Request, and send the Response that it returns.",
+    `the ${maker} route was called without a request. It accepts a Request, Node's (req, res), or an event from ` +
+      "SvelteKit, Astro, Nuxt, or Hono. In other frameworks, call it with a Request and send the Response it returns.",
   );
 }
 

@@ -45,7 +45,7 @@ export function nodeEnded(res: NodeResponse): Promise<void> {
       return result;
     };
     res.destroy = (error) => {
-      reject(error ?? new Error("the handler has destroyed its response."));
+      reject(error ?? new Error("the handler destroyed its response."));
       return destroy.call(res, error);
     };
     // A stream or file piped into a closed connection never ends the response.

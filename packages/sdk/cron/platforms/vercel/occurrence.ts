@@ -79,7 +79,7 @@ function fromSchedule({ name, namespace, executionId, scheduledAt }: VercelRun):
   const occurrence = new Date(scheduledAt);
   if (!name || Number.isNaN(occurrence.getTime()))
     throw invalid(
-      "fromVercel needs the request, or the name and the scheduled time of a run of Vercel Schedules.",
+      "fromVercel needs the request, or the name and scheduled time of a Vercel Schedules run.",
     );
   const job = qualify(name, namespace);
   return { job, occurrence, missedAfterMs: SCHEDULES_DELAY_MS, metadata: { execution: executionId } };

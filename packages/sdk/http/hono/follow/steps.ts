@@ -31,7 +31,7 @@ const observers = new WeakMap<Context, readonly StepObserver[]>();
 export function observeLaterSteps(c: Context, observer: StepObserver): StepRun {
   const entries = matchedEntries(c);
   if (entries.length === 0)
-    throw invalid("the middleware cannot follow the handlers of this version of Hono. Use Hono 4.10 to 5.");
+    throw invalid("the middleware cannot track handlers in this version of Hono. Use Hono 4.10 to 5.");
   separateHeaders(c);
   for (const entry of entries.slice(c.req.routeIndex + 1)) if (!wrapped.has(entry)) wrap(entry);
   observers.set(c, [...(observers.get(c) ?? []), observer]);
