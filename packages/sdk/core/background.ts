@@ -39,7 +39,7 @@ export function canWorkInBackground(waitUntil: WaitUntil | undefined): boolean {
  * Avoids recommending the `cloudflare:workers` export, which wrangler 3 lacks and code shared with Node can't import.
  */
 export const WAIT_UNTIL_OF_A_WORKER =
-  "with waitUntil: (work) => ctx.waitUntil(work), where ctx is the third argument of the Worker's handler";
+  "with waitUntil: (work) => ctx.waitUntil(work), where ctx is the Worker handler's third argument";
 
 /**
  * Workers silently cancel unfinished work, and the damage only shows under load or during an outage. Warn on the first
@@ -48,15 +48,15 @@ export const WAIT_UNTIL_OF_A_WORKER =
 export function warnWithoutWaitUntil(maker: string, waitUntil: WaitUntil | undefined): void {
   if (!isWorkerd() || !lacksWaitUntil(waitUntil)) return;
   warnOnce(
-    `${maker} has no waitUntil, so this Worker stops renewals and clean-up when it has answered, and a name can stay ` +
-      `locked until its lease expires. ${advise(maker, "env")}, ${WAIT_UNTIL_OF_A_WORKER}.`,
+    `${maker} has no waitUntil, so this Worker stops renewals and cleanup after it responds, and a lock can stay ` +
+      `held until its lease expires. ${advise(maker, "env")}, ${WAIT_UNTIL_OF_A_WORKER}.`,
   );
 }
 
 function frozen(maker: string): string {
   return (
-    `${maker} has work left in the background and no waitUntil. Lambda freezes that work when the handler returns, and ` +
-    `a name can stay locked until its lease expires. ${advise(maker, "…")}, with a function that collects the ` +
+    `${maker} has pending background work and no waitUntil. Lambda freezes that work when the handler returns, so ` +
+    `a lock can stay held until its lease expires. ${advise(maker, "…")}, with a function that collects the ` +
     "promises, and await them before the handler returns."
   );
 }
@@ -65,7 +65,7 @@ function frozen(maker: string): string {
 function advise(maker: string, otherOptions: string): string {
   const isClass = /^[A-Z]/.test(maker);
   return isClass
-    ? `Give ${maker} locks in the place of its Redis client: createLocks({ ${otherOptions}, waitUntil })`
+    ? `Give ${maker} this instead of a Redis client: createLocks({ ${otherOptions}, waitUntil })`
     : `Add it to the options: ${maker}({ …, waitUntil })`;
 }
 
@@ -79,8 +79,8 @@ function isLambda(): boolean {
 
 function detached(maker: string): string {
   return (
-    `the waitUntil of ${maker} threw a TypeError, so work may end with the response. If it is a method, keep its ` +
-    "object: waitUntil: (work) => ctx.waitUntil(work)."
+    `the waitUntil passed to ${maker} threw a TypeError, so background work may be cut short. If it's a method, ` +
+    "wrap it: waitUntil: (work) => ctx.waitUntil(work)."
   );
 }
 

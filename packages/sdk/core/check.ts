@@ -5,7 +5,7 @@ import { MAX_METADATA_LENGTH } from "./limits.ts";
 /** @throws HoldfastError `invalid-argument` unless `value` is an object, and not an array. */
 export function checkObject(value: unknown, what: string): void {
   if (typeof value !== "object" || value === null || Array.isArray(value))
-    throw invalid(`${what}s must be given as an object.`);
+    throw invalid(`${what}s must be an object.`);
 }
 
 /** @throws HoldfastError `invalid-argument` unless `value` is an object with known keys only. */
@@ -13,7 +13,7 @@ export function checkKnown<T extends object>(value: T, known: readonly string[],
   checkObject(value, what);
   for (const key of Object.keys(value))
     if (!known.includes(key))
-      throw invalid(`unknown ${what} ${JSON.stringify(key)}; known are ${known.join(", ")}.`);
+      throw invalid(`unknown ${what} ${JSON.stringify(key)}; valid: ${known.join(", ")}.`);
   return value;
 }
 
@@ -54,7 +54,7 @@ export function checkMetadata(metadata: unknown): string {
   } catch {}
   if (json === undefined) throw invalid("metadata must be a JSON value.");
   if (json.length > MAX_METADATA_LENGTH)
-    throw invalid(`metadata has at most ${MAX_METADATA_LENGTH} characters of JSON; this has ${json.length}.`);
+    throw invalid(`metadata must be at most ${MAX_METADATA_LENGTH} characters of JSON, not ${json.length}.`);
   return json;
 }
 

@@ -67,7 +67,7 @@ function drawBytes(length: number): Uint8Array {
 export function checkClock(clock: Clock): void {
   for (const part of ["now", "wall", "setTimeout", "clearTimeout", "randomBytes"] as const)
     if (typeof clock?.[part] !== "function")
-      throw invalid(`clock must have a function ${part}(); see the type Clock.`);
+      throw invalid(`clock must have a ${part}() method; see the Clock type.`);
 }
 
 /** The longest timer delay that all platforms support. Longer timers fire immediately. */

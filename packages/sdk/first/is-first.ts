@@ -53,7 +53,7 @@ const SPREAD = { tries: 8, overMs: 4500 };
 export async function isFirst(key: string, options: IsFirstOptions): Promise<boolean> {
   checkKey(key);
   if (options === undefined || typeof options === "number")
-    throw invalid("isFirst needs a time as an option: isFirst(key, { forMs: 600_000 }).");
+    throw invalid("isFirst needs the forMs option: isFirst(key, { forMs: 600_000 }).");
   const chosen = chooseStore("isFirst", options);
   checkKnown(options, KNOWN, "isFirst option");
   checkKeepsValues("isFirst", chosen);
@@ -73,7 +73,7 @@ function checkKey(key: unknown): void {
   const [word] = findMissingValues(checkText("key", key, TASK_LIMITS.keyLength));
   if (word !== undefined)
     warnOnce(
-      `a key of isFirst contains "${word}". If it was made from a missing header or field, unrelated calls share ` +
-        "that key, and only one of them gets true. Check the value before you call isFirst.",
+      `an isFirst key contains "${word}". If that came from a missing header or field, unrelated calls share ` +
+        "that key, and only one of them gets true. Check the value before calling isFirst.",
     );
 }

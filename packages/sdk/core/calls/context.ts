@@ -96,7 +96,7 @@ export function createContext<Commands extends LeaseCommands>(
     };
   });
   const closing = new Closing(
-    () => invalid("these locks are closed. Create new ones to go on."),
+    () => invalid("this lock client is closed. Create a new one."),
     async (until) => windDown(current().keeper, until),
   );
   return {

@@ -14,8 +14,8 @@ export function parseRelease(context: ClientContext, given: unknown): ReleaseMod
   const release = given === undefined ? context.defaults.release : checkRelease(given);
   if (release === "background" && !context.canWorkInBackground())
     throw invalid(
-      'release: "background" needs waitUntil in a Worker and on Lambda, where the release would stop with the response. ' +
-        `Pass it with the options of your locks: in a Worker ${WAIT_UNTIL_OF_A_WORKER}.`,
+      'release: "background" needs waitUntil on Workers and Lambda, where work stops once the response is sent. ' +
+        `Pass it when you create the client. In a Worker, do so ${WAIT_UNTIL_OF_A_WORKER}.`,
     );
   return release;
 }

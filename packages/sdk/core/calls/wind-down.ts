@@ -48,7 +48,7 @@ export async function windDown(keeper: LeaseKeeper, until: AbortSignal | undefin
   const isCleaningUp = () => keeper.cleanUp.size > 0 && clock.now() < started + FINISHED_WAIT_MS;
   await waitWhile(clock, releaseBy, () => keeper.openReleases > 0 || isCleaningUp());
   if (keeper.openReleases > 0)
-    throw new HoldfastError("unavailable", "the store did not answer, so the remaining leases will expire.");
+    throw new HoldfastError("unavailable", "the store didn't respond, so the remaining leases will expire.");
 }
 
 /**

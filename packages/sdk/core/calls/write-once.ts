@@ -14,7 +14,7 @@ export interface Doubts {
   readonly stopped: string;
 }
 
-const LEASE_ENDED = "the lease had ended when the request was answered.";
+const LEASE_ENDED = "the lease ended before the retry was processed.";
 
 /**
  * Sends writes with the release. Returns the reply if it confirms the writes or reports a script-specific failure.

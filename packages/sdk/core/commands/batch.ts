@@ -23,14 +23,14 @@ const MAX_ARGUMENTS_IN_ALL = 20_000;
 export function parseBatch(kind: BatchKind, commands: unknown): Batch {
   if (!Array.isArray(commands) || !Array.from(commands).every(Array.isArray)) {
     const example = kind === "read" ? '[["GET", "stock"]]' : '[["DECRBY", "stock", 1]]';
-    throw invalid(`the ${kind}s of a transaction are an array of commands, each an array: ${example}.`);
+    throw invalid(`a transaction's ${kind}s must be an array of commands, each an array: ${example}.`);
   }
   if (commands.length > MAX_COMMANDS)
-    throw invalid(`a transaction has at most ${MAX_COMMANDS} ${kind}s; this one has ${commands.length}.`);
+    throw invalid(`a transaction allows at most ${MAX_COMMANDS} ${kind}s; this one has ${commands.length}.`);
   const count = commands.reduce((sum, command) => sum + command.length - 1, 0);
   if (count > MAX_ARGUMENTS_IN_ALL)
     throw invalid(
-      `the ${kind}s of a transaction have at most ${MAX_ARGUMENTS_IN_ALL} arguments together; these have ${count}.`,
+      `a transaction's ${kind}s can have at most ${MAX_ARGUMENTS_IN_ALL} arguments in total; these have ${count}.`,
     );
   const batch = { names: [] as string[], keys: [] as string[], args: [] as string[] };
   for (const [i, command] of commands.entries()) {
@@ -46,17 +46,17 @@ export function parseBatch(kind: BatchKind, commands: unknown): Batch {
 /** `which` identifies the command in errors. Errors omit arguments, which may be confidential. */
 function parseCommand(kind: BatchKind, which: string, [given, ...args]: readonly unknown[]) {
   if (typeof given !== "string" || !/^[\w.]{1,32}$/.test(given))
-    throw invalid(`${which} must begin with the name of a command, followed by each argument on its own.`);
+    throw invalid(`${which} must start with a command name, with each argument as a separate element.`);
   const name = given.toUpperCase();
   const rule = commandRules().get(name);
   if (!rule)
     throw invalid(
-      `${which} is ${name}, which a transaction cannot run. It runs the commands of Redis' data types that name ` +
-        "their keys and do not block, and needs no MULTI, EXEC or WATCH.",
+      `${which} is ${name}, which isn't supported. Transactions run only nonblocking Redis data type commands with ` +
+        "explicit keys, and don't need MULTI, EXEC, or WATCH.",
     );
   if (kind === "read" && !rule.isRead)
     throw invalid(
-      `${which} is ${name}, which writes. Reads may be repeated, so return it from the function.`,
+      `${which} is ${name}, which writes. Reads may be retried, so return this command from your callback.`,
     );
   const named = `${which} (${name})`;
   const words = [name, ...args.map((arg, i) => toWord(arg, i + 1, named))];
@@ -72,7 +72,7 @@ function checkLength(which: string, [, ...args]: readonly string[], arity: numbe
       `${which} has ${args.length} arguments, but needs ${needed}${arity < 0 ? " or more" : ""}.`,
     );
   if (args.length >= MAX_WORDS)
-    throw invalid(`${which} has more than ${MAX_WORDS - 1} arguments; divide it into several commands.`);
+    throw invalid(`${which} has more than ${MAX_WORDS - 1} arguments; split it into multiple commands.`);
 }
 
 function toWord(arg: unknown, at: number, which: string): string {

@@ -3,7 +3,7 @@ import { decodeWhole, list } from "./replies.ts";
 
 /** Error message suffix for a value that was altered in transit. */
 export const NOT_TEXT =
-  "is not UTF-8 text, or begins with a byte-order mark that the Redis client drops, so it cannot be read unchanged";
+  "is not UTF-8 text, or starts with a byte-order mark that the Redis client drops, so it can't be read intact";
 
 /** Checks that a reply's strings match what the server sent. `measure` comes from `lib/text.lua`. */
 export function isIntact(reply: Reply | undefined, measure: Reply | undefined): boolean {

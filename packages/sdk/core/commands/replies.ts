@@ -290,6 +290,6 @@ export function text(value: Reply | undefined): string {
 export function garbage(): HoldfastError {
   return new HoldfastError(
     "unavailable",
-    "the store's reply is not that of a Holdfast script. Check that its URL has no additional path.",
+    "the reply didn't come from a Holdfast script. Check that the store's URL has no extra path.",
   );
 }

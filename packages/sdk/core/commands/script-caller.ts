@@ -63,7 +63,7 @@ const BY_NEWER_VERSION = "was last written by a newer version of Holdfast";
 export function writtenByNewerVersion(subject: string): HoldfastError {
   return new HoldfastError(
     "refused",
-    `${subject} ${BY_NEWER_VERSION}, whose records this one cannot read: upgrade this client.`,
+    `${subject} ${BY_NEWER_VERSION}, in a format this client can't read. Upgrade this client.`,
   );
 }
 

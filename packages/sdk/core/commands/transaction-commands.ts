@@ -154,8 +154,8 @@ function decodeCommit(writes: Batch, status: string, result: readonly Reply[]): 
 
 function inSeveralSlots(names: readonly string[]): unknown {
   const error = invalid(
-    "this cluster keeps the locks and keys of the transaction in different slots, so one script cannot use them all, " +
-      'and nothing was written. Take one lock, and give every key its name as a hash tag: the lock "shop:7" with the ' +
+    "the transaction's locks and keys are in different cluster slots, so one script can't use them all. " +
+      'Nothing was written. Use one lock, with its name as the hash tag in every key, such as lock "shop:7" with ' +
       'keys "{shop:7}:stock" and "{shop:7}:orders".',
   );
   return withLock(error, names);

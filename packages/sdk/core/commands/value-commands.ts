@@ -80,7 +80,7 @@ export function valueCommands(store: Store, namespace: string, scripts: WorkScri
 /** @throws HoldfastError `invalid-argument` for keys reserved for locks and jobs. */
 export function checkValueKey(namespace: string, key: string): void {
   if (key.startsWith(`${namespace}:{`))
-    throw invalid(`keys that begin with "${namespace}:{" belong to Holdfast; choose another key.`);
+    throw invalid(`keys that start with "${namespace}:{" belong to Holdfast; choose another key.`);
 }
 
 function decodeRead(reply: Reply): ValueRead {
@@ -94,8 +94,8 @@ function decodeRead(reply: Reply): ValueRead {
 
 function inOtherSlot(key: string, name: string): HoldfastError {
   const error = invalid(
-    `this cluster keeps the key ${JSON.stringify(key)} and the lock ${JSON.stringify(name)} in different slots, so one ` +
-      'script cannot change both. Name the lock after the hash tag of the key: update("{cart:42}:items", fn, { lock: "cart:42" }).',
+    `key ${JSON.stringify(key)} and lock ${JSON.stringify(name)} are in different cluster slots, so one ` +
+      'script cannot change both. Use the hash tag as the lock name: update("{cart:42}:items", fn, { lock: "cart:42" }).',
   );
   return withLock(error, [name]) as HoldfastError;
 }

@@ -60,18 +60,18 @@ const isWithin = (word: string, limit: number) => SCORE.test(word) && Math.abs(N
 
 /** Description and validator for each argument kind. `text` accepts anything. */
 const KINDS: Readonly<Record<string, readonly [string, (word: string) => boolean]>> = {
-  whole: ["a whole number of 64 bits. Round it, or count in a smaller unit, such as cents", isWhole],
-  count: ["a whole number, 0 or more", (word) => isWhole(word) && Number(word) >= 0],
+  whole: ["a 64-bit integer. Round it, or use a smaller unit, such as cents", isWhole],
+  count: ["a nonnegative integer", (word) => isWhole(word) && Number(word) >= 0],
   positive: [
-    "a whole number, 1 or more. Round a computed time up",
+    "an integer, 1 or greater. Round computed times up",
     (word) => isWhole(word) && Number(word) > 0,
   ],
   counted: ["the number of fields that follow it", (word) => isWhole(word) && Number(word) > 0],
   countedPairs: [
-    "the number of fields that follow it with their values",
+    "the number of field-value pairs that follow it",
     (word) => isWhole(word) && Number(word) > 0,
   ],
-  filled: ["a text that is not empty", (word) => word !== ""],
+  filled: ["a nonempty string", (word) => word !== ""],
   bit: ["0 or 1", (word) => /^[01]$/.test(word)],
   score: ["a number", (word) => SCORE.test(word)],
   finite: ["a finite number", (word) => SCORE.test(word) && !/inf/i.test(word)],
@@ -82,12 +82,12 @@ const KINDS: Readonly<Record<string, readonly [string, (word: string) => boolean
     'a score, such as 5, "(5" or "-inf"',
     (word) => SCORE.test(word.replace(/^\(?\s*/, "") || "0"),
   ],
-  textBound: ['"-", "+", or a text after "[" or "("', (word) => /^([+-]$|[[(])/.test(word)],
+  textBound: ['"-", "+", or a string starting with "[" or "("', (word) => /^([+-]$|[[(])/.test(word)],
   where: ["BEFORE or AFTER", (word) => /^(BEFORE|AFTER)$/i.test(word)],
   side: ["LEFT or RIGHT", (word) => /^(LEFT|RIGHT)$/i.test(word)],
-  id: ['the id of an entry, such as "1700000000000-0"', (word) => ID.test(word)],
+  id: ['an entry ID, such as "1700000000000-0"', (word) => ID.test(word)],
   newId: [
-    '"*", or an id above "0-0"',
+    '"*", or an ID above "0-0"',
     (word) => /^(\d+-)?\*$/.test(word) || (ID.test(word) && /[1-9]/.test(word)),
   ],
 };
@@ -102,9 +102,9 @@ function findConflict(options: string, rest: readonly string[]): string | undefi
   // Redis does accept a comparison such as IFEQ if it comes before NX or XX.
   if (/[NX]X.* IF/.test(options)) return "cannot have a comparison after NX or XX";
   if (options.includes("INCR") && rest.length > 2) return "can have only one pair with INCR";
-  if (options.includes("IDMP") && rest[0] !== "*") return 'needs the id "*" with IDMP or IDMPAUTO';
+  if (options.includes("IDMP") && rest[0] !== "*") return 'needs the ID "*" with IDMP or IDMPAUTO';
   if (options.includes("LIMIT") && !options.includes("~"))
-    return 'needs "~" after MAXLEN or MINID with LIMIT';
+    return 'needs "~" after MAXLEN or MINID to use LIMIT';
   return undefined;
 }
 
@@ -124,7 +124,7 @@ export function checkSyntax(which: string, words: readonly string[]): void {
 
   function take(kind: string, ifMissing: string): void {
     const word = words[at];
-    if (word === undefined) throw invalid(`${which} lacks ${ifMissing}.`);
+    if (word === undefined) throw invalid(`${which} is missing ${ifMissing}.`);
     if (kind === "sign") {
       // The sign is optional.
       if (word !== "~" && word !== "=") return;
@@ -169,9 +169,9 @@ export function checkSyntax(which: string, words: readonly string[]): void {
   }
   if (repeated) {
     const kinds = repeated.trim().split(" ");
-    const ifMissing = `a value of its last ${kinds.length === 2 ? "pair" : "entry"}`;
+    const ifMissing = `a value in its last ${kinds.length === 2 ? "pair" : "entry"}`;
     do for (const kind of kinds) take(kind, ifMissing);
     while (at < words.length);
   }
-  if (at < words.length) throw invalid(`argument ${at} of ${which} is not an option of that command.`);
+  if (at < words.length) throw invalid(`argument ${at} of ${which} is not a valid option.`);
 }

@@ -133,7 +133,7 @@ export function latch(
     }
     throw new HoldfastError(
       "timeout",
-      `the latch ${JSON.stringify(name)} was not open after ${waitMs} ms: ${remaining} of ${count} are missing.`,
+      `the latch ${JSON.stringify(name)} was not open after ${waitMs} ms: ${remaining} of ${count} counts remain.`,
     );
   }
 

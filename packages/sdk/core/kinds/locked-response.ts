@@ -88,8 +88,8 @@ export async function lockedResponse(
   const type = args[0] === null ? "null" : typeof args[0];
   if (args.length > 0 && type !== "string" && type !== "object")
     throw invalid(
-      `lockedResponse needs a string as the name, not ${type}: ${USAGE}. ` +
-        "A semaphore or a side of a read/write lock takes its options in that place.",
+      `lockedResponse needs a string lock name, not ${type}: ${USAGE}. ` +
+        "For a semaphore, read lock, or write lock, omit the name.",
     );
   const [given = {}] = typeof args.at(-1) === "string" ? [] : args.splice(-1);
   checkObject(given, "option");
@@ -153,7 +153,7 @@ function respondUnder(
       if (!relay) return reject(error);
       const wasRequested = stop?.aborted && error === stop.reason;
       if (!(await relay.fail(error)) && !wasRequested)
-        console.error("holdfast: the body of a lockedResponse failed after its reader had left.", error);
+        console.error("holdfast: the body of a lockedResponse failed after its reader disconnected.", error);
     }
 
     const released = request(work);
@@ -167,11 +167,11 @@ function checkResponse(response: Response): Response {
   const { headers, body }: Partial<Response> = Object(response);
   if (!headers || (body !== null && typeof body?.getReader !== "function"))
     throw invalid(
-      "the function of lockedResponse must return a Response. For any other result, use request.",
+      "the lockedResponse callback must return a Response. For any other result, use request().",
     );
   if (response.bodyUsed || body?.locked)
     throw invalid(
-      "the function of lockedResponse returned a Response whose body has been read. Read a clone() of it.",
+      "the lockedResponse callback returned a Response whose body was already read. Read a clone() instead.",
     );
   return response;
 }

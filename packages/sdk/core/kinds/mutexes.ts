@@ -148,7 +148,7 @@ export function mutexes(context: ClientContext): Mutexes {
 function mutexTarget(name: string): CreateTarget {
   return (weight) => {
     checkName(name);
-    if (weight !== undefined) throw invalid("weight is an option of semaphores.");
+    if (weight !== undefined) throw invalid("weight is only for semaphores.");
     return mutex(name);
   };
 }

@@ -36,13 +36,13 @@ export interface ReadWriteLock {
 export function readWriteLock(context: LocksContext, name: string): ReadWriteLock {
   const verbs = (mode: LeaseMode) =>
     lockVerbs(context, (weight) => {
-      if (weight !== undefined) throw invalid("weight is an option of semaphores.");
+      if (weight !== undefined) throw invalid("weight is only for semaphores.");
       return { name, kind: "readwrite", capacity: READ_WRITE_CAPACITY, weight: MODE_WEIGHTS[mode], mode };
     });
 
   const convertTo = (mode: LeaseMode) => async (lease: Lease) => {
     if (!isHeldLease(lease) || lease.name !== name || !lease.leaseState.mayBeReadWrite)
-      throw invalid(`this is not an outermost lease of the read/write lock ${JSON.stringify(name)}.`);
+      throw invalid(`expected a non-nested lease on the read/write lock ${JSON.stringify(name)}.`);
     lease.checkHeld();
     context.closing.check();
     // Use the lease's own client, because this one may use a different namespace or database.

@@ -48,9 +48,9 @@ export interface TransactionResult<Replies = Reply[]> {
 
 const DOUBTS: Doubts = {
   outcome:
-    "all, none or only the first writes of the transaction may have been applied, none of them twice; check the keys " +
-    "in the next transaction before you repeat the change.",
-  stopped: "the database stopped the script after it had begun to write, and Redis rolls nothing back.",
+    "the transaction may have applied all, none, or only the first few of its writes (never twice). Check the keys " +
+    "in the next transaction before retrying the change.",
+  stopped: "the database stopped the script after it started writing, and Redis doesn't roll back.",
 };
 
 /** Implements `locks.transaction`. Reads are sent with the acquire, and writes with the release. */
@@ -65,9 +65,9 @@ export async function transaction<Replies>(
   const { transactions } = context.commands as StoreCommands;
   if (!transactions)
     throw invalid(
-      "transaction needs the store of one Redis database. Other stores and the lock service run no commands of yours: " +
-        "use request or acquireAll, and send the fencing token with your writes. Test a transaction on a local Redis, " +
-        "as docs/guides/transactions.md shows.",
+      "transaction needs a single Redis database. Other stores and the lock service can't run your commands: " +
+        "use request or acquireAll, and send the fencing token with your writes. Test transactions on a local Redis " +
+        "(see docs/guides/transactions.md).",
     );
   const reads = transactions.prepare("read", givenReads, names);
   return runToEnd(context, async () => {
@@ -116,7 +116,7 @@ async function takeAndRead(
 function parseTransaction(context: LocksContext, locks: unknown, fn: unknown, given: TransactionOptions) {
   const list = typeof locks === "string" ? [locks] : locks;
   if (!Array.isArray(list) || list.length === 0 || list.length > MAX_CHANGED_NAMES)
-    throw invalid(`transaction needs the name of a lock, or an array of 1 to ${MAX_CHANGED_NAMES} names.`);
+    throw invalid(`transaction needs a lock name or an array of 1 to ${MAX_CHANGED_NAMES} names.`);
   const names = checkNames(list);
   if (typeof fn !== "function")
     throw invalid(
@@ -127,10 +127,10 @@ function parseTransaction(context: LocksContext, locks: unknown, fn: unknown, gi
   const options = parseOptions(rest, context.defaults, true, ["release"]);
   if (options.attemptId !== undefined || options.within !== undefined)
     throw invalid(
-      "transaction takes no attemptId or within: its writes end a lease that no other call may share.",
+      "transaction doesn't support attemptId or within: writing ends its lease, so the lease can't be shared.",
     );
   if (names.length > 1 && (options.steal || options.onPlace))
-    throw invalid("a transaction with several locks does not support steal and onPlace.");
+    throw invalid("a transaction with multiple locks doesn't support steal or onPlace.");
   return { names, release: parseRelease(context, release), options };
 }
 
@@ -140,14 +140,14 @@ function commandFailed(
   failure: BatchFailure,
   names: readonly string[],
 ): unknown {
-  const { index, reason = "the answer with Redis' reason was lost" } = failure;
+  const { index, reason = "the Redis error reply was lost" } = failure;
   const appliedWrites = kind === "write" ? index : 0;
   const applied =
     appliedWrites === 1 ? "The write before it was" : `The ${appliedWrites} writes before it were`;
   const outcome =
     appliedWrites === 0
       ? "Nothing was written."
-      : `${applied} applied, and Redis rolls nothing back. No later write has run.`;
+      : `${applied} applied, and Redis doesn't roll back. No later writes ran.`;
   const message = `${kind} ${index + 1} of the transaction (${batch.names[index]}) failed: ${reason}. ${outcome}`;
   return withLock(new CommandFailedError(message, appliedWrites), names);
 }

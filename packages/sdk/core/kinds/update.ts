@@ -59,7 +59,7 @@ export async function update(
   const { values } = context.commands as LeaseCommandsOfStore;
   if (!values)
     throw invalid(
-      "update needs the store of one database. A quorum and the lock service keep no values: use request, and send " +
+      "update needs a single database. Quorums and the lock service don't store values: use request(), and send " +
         "the fencing token with your write.",
     );
   return runToEnd(context, async () => {
@@ -94,8 +94,8 @@ async function writeIfHeld(
   write: ValueWrite,
 ): Promise<void> {
   const doubts = {
-    outcome: `the key ${JSON.stringify(key)} may or may not have been written; check its value in the next update before you repeat the change.`,
-    stopped: "the database stopped the write halfway, and the key changed before it was repeated.",
+    outcome: `the key ${JSON.stringify(key)} may or may not have been written; check its value in the next update before retrying the change.`,
+    stopped: "the database stopped the write partway, and the key changed before the retry.",
   };
   const { status } = await writeOnce(values, lease, doubts, async (...release) => {
     const { wasHeld, work } = await values.writeAndRelease(key, write, ...release);
@@ -106,7 +106,7 @@ async function writeIfHeld(
 
 function parseUpdate(context: ClientContext, key: string, fn: UpdateFunction, given: UpdateOptions) {
   if (typeof key !== "string" || key.length === 0 || key.length > MAX_NAME_LENGTH || !isWellFormed(key))
-    throw invalid(`update needs a key: 1 to ${MAX_NAME_LENGTH} UTF-16 units, without lone surrogates.`);
+    throw invalid(`update needs a key of 1 to ${MAX_NAME_LENGTH} UTF-16 units, without lone surrogates.`);
   if (typeof fn !== "function")
     throw invalid("update needs a function as its second argument: update(key, fn, options).");
   checkObject(given, "option");
@@ -116,13 +116,13 @@ function parseUpdate(context: ClientContext, key: string, fn: UpdateFunction, gi
   if (initialValueTtlMs !== undefined) checkMs("initialValueTtlMs", initialValueTtlMs, 1, 365 * DAY_MS);
   if (valueTtlMs !== undefined && initialValueTtlMs !== undefined)
     throw invalid(
-      "pass either valueTtlMs, which every write sets again, or initialValueTtlMs, which only a new key gets.",
+      "pass either valueTtlMs (reset on every write) or initialValueTtlMs (new keys only), not both.",
     );
   const own = ["valueTtlMs", "initialValueTtlMs", "lock", "release"];
   const options = parseOptions(rest, context.defaults, true, own);
   if (options.attemptId !== undefined || options.within !== undefined)
     throw invalid(
-      "update takes no attemptId or within: its write ends a lease that no other call may share.",
+      "update doesn't support attemptId or within: writing ends its lease, so the lease can't be shared.",
     );
   return { name, ttls: { valueTtlMs, initialValueTtlMs }, release: parseRelease(context, release), options };
 }
@@ -131,12 +131,12 @@ function checkResult(result: unknown): string | null | undefined {
   if (result === undefined || result === null) return result;
   if (typeof result !== "string")
     throw invalid(
-      `the function of update returned a value of type ${typeof result}, so nothing was written. Return a string ` +
-        "(String, JSON.stringify), null to delete the key, or undefined to leave it.",
+      `the update callback returned a value of type ${typeof result}, so nothing was written. Return a string ` +
+        "(String, JSON.stringify), null to delete the key, or undefined to leave it unchanged.",
     );
   if (!isWellFormed(result))
     throw invalid(
-      "the function of update returned a lone surrogate, which Redis cannot store; nothing was written.",
+      "the update callback returned a lone surrogate, which Redis cannot store; nothing was written.",
     );
   return result;
 }
@@ -146,21 +146,21 @@ function isWellFormed(text: string): boolean {
 }
 
 function notAString(key: string, name: string): unknown {
-  const message = `the key ${JSON.stringify(key)} holds another data type, and update changes strings only.`;
+  const message = `the key ${JSON.stringify(key)} holds another data type, but update only supports strings.`;
   return withLock(new HoldfastError("kind-mismatch", message), [name]);
 }
 
 function notText(key: string, name: string): unknown {
   const message =
-    `the value of ${JSON.stringify(key)} ${NOT_TEXT}. Nothing was written. Store binary data as base64, or change a ` +
-    "bitmap with the commands of a transaction.";
+    `the value of ${JSON.stringify(key)} ${NOT_TEXT}. Nothing was written. Store binary data as base64, or use a ` +
+    "transaction to change a bitmap.";
   return withLock(new HoldfastError("kind-mismatch", message), [name]);
 }
 
 function conflict(key: string, name: string, read: ValueFound): unknown {
-  const what = read.value === null ? "was created" : "has expired, or was changed or deleted,";
+  const what = read.value === null ? "was created" : "expired or was changed or deleted";
   const message =
-    `the key ${JSON.stringify(key)} ${what} while the function of update ran, so nothing was written. Call update again ` +
-    "to start from what it holds now. If this happens often, another writer does not use the same lock and namespace.";
+    `the key ${JSON.stringify(key)} ${what} while the update callback ran, so nothing was written. Call update again ` +
+    "to use the current value. If this happens often, another writer isn't using the same lock and namespace.";
   return withLock(new HoldfastError("conflict", message), [name]);
 }

@@ -34,7 +34,7 @@ function parseLeaseJSON(value: unknown): LeaseTerms {
   const json = value as LeaseJSON;
   const version: unknown = (value as Partial<LeaseJSON> | null | undefined)?.version;
   if (typeof version === "number" && version > 1)
-    throw invalid("adopt: this lease's JSON comes from a newer version of Holdfast; upgrade this one.");
+    throw invalid("adopt: this lease's JSON is from a newer version of Holdfast; upgrade this client.");
   if (version !== 1) throw invalid("adopt needs the value of lease.toJSON(), parsed from JSON.");
   const { mode, owner, attemptId, metadata, acquiredAt, expiresAt, ttlMs } = json;
   const { names = [json.name], fences = [json.fence], weight = 1 } = json;

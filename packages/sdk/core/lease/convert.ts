@@ -30,8 +30,8 @@ export function convert(send: SendConvert, lease: LeaseState, mode: LeaseMode): 
     if (status === "refused")
       throw new HoldfastError(
         "refused",
-        `${JSON.stringify(lease.name)} has other readers, or the lock-delay of one. Try again later, or release the ` +
-          "read lease and wait for a write lease.",
+        `${JSON.stringify(lease.name)} has other readers, or an expired reader's lockDelayMs hasn't elapsed. ` +
+          "Try again later, or release the read lease and wait for a write lease.",
       );
   });
 }

@@ -128,6 +128,6 @@ export function combineAnswers(answers: readonly ExtendAnswer[]): ExtendAnswer {
 function tooFewNodes(): HoldfastError {
   return new HoldfastError(
     "unavailable",
-    "too few nodes answered in time, so it is unknown whether the lease is still held.",
+    "too few nodes responded in time to tell whether the lease is still held.",
   );
 }

@@ -40,7 +40,7 @@ export async function nest(
 /** @throws HoldfastError `invalid-argument` if `given` isn't a Holdfast lease. */
 export function outermost(given: Lease): HeldLease {
   const lease = (given as { [OUTERMOST]?: Lease } | null)?.[OUTERMOST] ?? given;
-  if (!isHeldLease(lease)) throw invalid("within must be a lease from these locks.");
+  if (!isHeldLease(lease)) throw invalid("within must be a Holdfast lease.");
   return lease;
 }
 
@@ -50,7 +50,7 @@ function checkCovers(lease: HeldLease, target: Target): void {
   const { name, kind, weight } = target;
   const advice = kind === "readwrite" ? "; to write within a read lease, use upgrade()" : "";
   throw invalid(
-    `within is a lease of ${JSON.stringify(lease.name)} that does not cover a ${kind} ${JSON.stringify(name)} of weight ` +
+    `the within lease on ${JSON.stringify(lease.name)} doesn't cover the ${kind} ${JSON.stringify(name)} with weight ` +
       `${weight}${advice}.`,
   );
 }
@@ -69,8 +69,8 @@ async function checkSameLock(
   if (answer.error !== undefined) throw answer.error;
   if (answer.remainingMs === 0)
     throw invalid(
-      `within is not a current lease of this lock ${JSON.stringify(name)}: it belongs to another namespace or database, ` +
-        "or it has been taken from its holder.",
+      `the within lease isn't valid for lock ${JSON.stringify(name)}: the lease belongs to another namespace or database, ` +
+        "or was taken from its holder.",
     );
 }
 

@@ -23,9 +23,9 @@ export function quorumCommands(quorum: Quorum, store: Store, namespace: string, 
       if (kind !== "mutex") return refuse();
       if (acquireMode === "barge-steal")
         throw invalid(
-          "a quorum cannot steal a lock: ending a lease and taking the lock is one step on one database only.",
+          "a quorum cannot steal a lock: only a single database can replace the holder in one step.",
         );
-      if (maxWaiters > 0) throw invalid("a quorum has no queue, so it cannot limit maxWaiters.");
+      if (maxWaiters > 0) throw invalid("a quorum has no queue, so it doesn't support maxWaiters.");
       checkTtl(quorum, terms.ttlMs, terms.lockDelayMs);
       return run("acquire", "acquire", [name], options, async (options) => {
         const reply = await tryToAcquire(client, [name], claim, terms, options);
@@ -100,7 +100,7 @@ export function runThrough(store: Store, namespace: string, emit: Emit) {
 async function refuse(): Promise<never> {
   throw invalid(
     "a quorum supports exclusive locks only: independent nodes cannot agree on counts and values. Use one database, " +
-      "with replica acknowledgement (acks) if losing its data would do harm.",
+      "with replica acknowledgment (acks) if data loss matters.",
   );
 }
 
@@ -108,7 +108,7 @@ async function refuse(): Promise<never> {
 function checkTtl({ maxTtlMs }: Quorum, ttlMs: number, lockDelayMs = 0): void {
   if (ttlMs + lockDelayMs > maxTtlMs)
     throw invalid(
-      `ttlMs${lockDelayMs > 0 ? " and lockDelayMs together" : ""} may be at most the quorum's maxTtlMs, which is ${maxTtlMs}. ` +
-        "To allow more, set a greater maxTtlMs in quorumStore, the same in all clients.",
+      `ttlMs${lockDelayMs > 0 ? " plus lockDelayMs" : ""} must not exceed the quorum's maxTtlMs, which is ${maxTtlMs}. ` +
+        "To allow more, raise quorumStore's maxTtlMs to the same value in all clients.",
     );
 }

@@ -39,20 +39,20 @@ export function explainDefeat(quorum: Quorum, votes: ReadonlyMap<QuorumNode, Vot
       rejectedBy: held.length >= majority ? first.node : undefined,
     };
   }
-  const message = `fewer than ${majority} of the ${nodes.length} nodes of the quorum voted in time.`;
+  const message = `fewer than ${majority} of the ${nodes.length} quorum nodes voted in time.`;
   throw noMajority(quorum, errors, `${message} ${explainMissingVotes(all)}.`);
 }
 
 function explainMissingVotes(all: readonly (VoteResult & { readonly node: QuorumNode })[]): string {
   const waits = all.flatMap((vote) => (vote.vote === "barred" && vote.forMs > 0 ? [vote.forMs] : []));
   const explain = (vote: VoteResult) => {
-    if (vote.vote === "silent") return "no answer";
+    if (vote.vote === "silent") return "no response";
     if (vote.vote === "refused") return "refused";
     if (vote.vote !== "barred") return "";
     return vote.forMs > 0
-      ? `new or restarted, and able to vote in ${Math.ceil(Math.min(...waits) / 1000)} s at the earliest (to initialize a ` +
-          "new quorum, call foundQuorum once, with the namespace of the locks)"
-      : "restarted, and able to vote once a majority of the nodes answers that kept their data";
+      ? `new or restarted, and can't vote for at least ${Math.ceil(Math.min(...waits) / 1000)} s (to initialize a ` +
+          "new quorum, call foundQuorum once with your locks' namespace)"
+      : "restarted, and can't vote until a majority of nodes respond with their data intact";
   };
   const reasons = groupBy(all.filter(explain), explain).map(
     (group) => `${group.map(({ node }) => node.label).join(", ")}: ${explain(group[0])}`,

@@ -36,7 +36,7 @@ export function checkVersions([name]: readonly string[], numbers: number[]): num
 export function noMajority(
   { majority, nodes }: Quorum,
   errors: readonly NodeError[],
-  message = `fewer than ${majority} of the ${nodes.length} nodes of the quorum answered in time.`,
+  message = `fewer than ${majority} of the ${nodes.length} quorum nodes responded in time.`,
 ): unknown {
   const tolerable = nodes.length - majority;
   const refusals = errors.filter(({ code }) => code !== "unavailable");
@@ -62,7 +62,7 @@ export function checkDistinct(epochs: readonly (readonly [label: string, epoch: 
   for (const [label, epoch] of epochs) {
     const other = labels.get(epoch);
     if (other !== undefined)
-      throw invalid(`${other} and ${label} of the quorum are the same database; each node needs its own.`);
+      throw invalid(`${other} and ${label} are the same database; each quorum node needs its own.`);
     labels.set(epoch, label);
   }
 }

@@ -110,7 +110,7 @@ export function parseOptions(
 function checkNodes(caller: string, stores: readonly Store[], labels: unknown): QuorumSettings["nodes"] {
   if (!Array.isArray(stores) || stores.length < MIN_NODES || stores.length > MAX_NODES)
     throw invalid(
-      `${caller} needs an array of ${MIN_NODES} to ${MAX_NODES} stores, each for a separate database. With fewer, none could fail.`,
+      `${caller} needs an array of ${MIN_NODES} to ${MAX_NODES} stores, each for a separate database. Fewer can't tolerate a failure.`,
     );
   const given = labels ?? stores.map((_, i) => `node-${i + 1}`);
   const fits =
@@ -120,21 +120,21 @@ function checkNodes(caller: string, stores: readonly Store[], labels: unknown): 
     [...given].every((label) => typeof label === "string" && /^[\w.:-]{1,64}$/.test(label));
   if (!fits)
     throw invalid(
-      "labels must be unique, one for each node, with 1 to 64 of the characters A-Z a-z 0-9 _ . : -",
+      "labels must be unique, one per node, and 1 to 64 characters from A-Z a-z 0-9 _ . : -",
     );
   return [...stores].map((store: Store, i) => {
     const label = given[i] as string;
     if (typeof store?.run !== "function")
-      throw invalid(`${caller}: ${label} is not a store, such as restStore({ url, token }).`);
+      throw invalid(`${caller}: ${label} must be a store, such as restStore({ url, token }).`);
     if (store.locksOnly)
-      throw invalid(`${caller}: ${label} is itself a quorum. Pass the stores of its databases instead.`);
+      throw invalid(`${caller}: ${label} is itself a quorum. Pass its underlying stores instead.`);
     if (store.slotOf)
       throw invalid(
-        `${caller}: ${label} is a Redis Cluster, but a node must have all names in one place. Use a server without cluster mode.`,
+        `${caller}: ${label} is a Redis Cluster, but a node must keep all locks on one server. Use a server without cluster mode.`,
       );
     if (stores.indexOf(store) !== i)
       throw invalid(
-        `${caller}: ${label} is a store that is already in the list. Each node needs its own database.`,
+        `${caller}: ${label} is a duplicate store. Each node needs its own database.`,
       );
     return { label, store };
   });

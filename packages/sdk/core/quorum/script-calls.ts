@@ -83,7 +83,7 @@ export async function callScript(
     }
     default:
       throw invalid(
-        `a quorum cannot run the script "${script}". A wrapper must keep all properties of the quorum's store: { ...store, run }.`,
+        `a quorum cannot run the script "${script}". If you wrap a quorum store, copy all its properties: { ...store, run }.`,
       );
   }
 }

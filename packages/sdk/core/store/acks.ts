@@ -85,7 +85,7 @@ async function checkSameConnection(send: SendCommand): Promise<void> {
     if (!next || "error" in next || next.result !== reply.result)
       throw new HoldfastError(
         "refused",
-        "acks: the REST endpoint sends the commands of one request over several connections. Configure it to use one.",
+        "acks: the REST endpoint splits a request's commands across multiple connections. Configure it to use one.",
       );
   }
 }
@@ -115,10 +115,10 @@ function acknowledgement({ replicas, timeoutMs, onTooFew, fsync }: Required<Acks
       if (!answer || "error" in answer)
         throw new UnacknowledgedError(
           answer?.error.startsWith("NOPERM") ? "unauthorized" : "refused",
-          `the server refused ${
+          `the server rejected ${
             fsync
               ? "WAITAOF: acks.fsync needs Redis 7.2 or newer, or Valkey, with appendonly yes"
-              : "WAIT: acks needs a token or user with the right to run it"
+              : "WAIT: acks needs a token or user with permission to run it"
           }.`,
         );
       // WAIT returns the replica count. WAITAOF returns counts for the primary (0 or 1) and the replicas. Validate
@@ -132,7 +132,7 @@ function acknowledgement({ replicas, timeoutMs, onTooFew, fsync }: Required<Acks
       if (onTooFew === "fail")
         throw new UnacknowledgedError(
           "unavailable",
-          `${acknowledged} of ${wanted} ${fsync ? "append-only files" : "replicas"} had the write within ${waitedMs} ms.`,
+          `${acknowledged} of ${wanted} ${fsync ? "append-only files" : "replicas"} got the write within ${waitedMs} ms.`,
         );
     },
   };

@@ -7,9 +7,9 @@ import type { Store } from "./store.ts";
  */
 function storeFor(client: unknown): string | undefined {
   const has = (name: string) => hasFunction(client, name);
-  if (has("createBuiltinCommand")) return "ioredisStore(client) of holdfast/redis";
-  if (has("sendCommand") && has("connect")) return "nodeRedisStore(client) of holdfast/redis";
-  if (has("evalsha") && has("pipeline")) return "upstashStore(client) of holdfast/upstash";
+  if (has("createBuiltinCommand")) return "ioredisStore(client) from holdfast/redis";
+  if (has("sendCommand") && has("connect")) return "nodeRedisStore(client) from holdfast/redis";
+  if (has("evalsha") && has("pipeline")) return "upstashStore(client) from holdfast/upstash";
   return undefined;
 }
 
@@ -38,7 +38,7 @@ export function wrongClient(needs: string, client: unknown): HoldfastError {
 }
 
 /** Mock clients can't run the lock scripts. */
-const INSTEAD_OF_A_FAKE = "In a test, replace a fake client with the store memoryStore() of holdfast/memory.";
+const INSTEAD_OF_A_FAKE = "In tests, use memoryStore() from holdfast/memory instead of a mock client.";
 
 /**
  * @throws HoldfastError `invalid-argument` unless `store` can hold values. A quorum only supports exclusive locks.
@@ -49,7 +49,7 @@ export function checkKeepsValues(maker: string, store: Store): void {
     throw wrongClient(`${maker} needs a store, such as restStore({ url, token })`, store);
   if (store.locksOnly)
     throw invalid(
-      `${maker} keeps values, but a quorum supports exclusive locks only, since its nodes do not replicate values. ` +
-        "Pass the store of one database.",
+      `${maker} stores values, but a quorum doesn't replicate values and supports only exclusive locks. ` +
+        "Use a single-database store.",
     );
 }

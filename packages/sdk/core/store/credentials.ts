@@ -7,7 +7,7 @@ const NOT_ALONE = /^(["'`]|[A-Z_]+_[A-Z]+=)/;
 
 function notAlone(name: "url" | "token", variable: string): HoldfastError {
   return invalid(
-    `restStore: ${name} must be the value alone, without quotes, spaces or a name; check ${variable}.`,
+    `restStore: ${name} must be the value alone, without quotes, spaces, or a prefix; check ${variable}.`,
   );
 }
 
@@ -21,7 +21,7 @@ export function checkUrl(text: string, variable: string): string {
   if (isTcpUrl(text)) throw tcpUrl(text, variable);
   const url = parseUrl(text);
   if (!url || !/^https?:$/.test(url.protocol))
-    throw invalid(`restStore: url must begin with https://; check ${variable}.`);
+    throw invalid(`restStore: url must start with https://; check ${variable}.`);
   const path = UPSTASH.test(url.href) && url.pathname !== "/";
   if (path || url.username || url.password || url.search || url.hash)
     throw invalid(
@@ -38,17 +38,17 @@ export function isTcpUrl(text: string): boolean {
 /** The URL contains a password, so the error shows at most the host. */
 function tcpUrl(text: string, variable: string): HoldfastError {
   const [scheme] = text.split("//");
-  const problem = `restStore: url must begin with https://, but ${scheme}// is an address for TCP.`;
+  const problem = `restStore: url must start with https://, but ${scheme}// is an address for TCP.`;
   const [, upstashHost] = /[@/]([\w-]+\.upstash\.io)(?::\d+)?\/?$/i.exec(text) ?? [];
   if (upstashHost)
     return invalid(
       `${problem} Set ${variable} to https://${upstashHost}, its REST URL, and use the REST token.`,
     );
   const otherwise = isWorkerd()
-    ? "A Worker keeps no connection between requests, so it needs a database with Upstash's REST protocol."
-    : "If it has none, connect with ioredis or node-redis, and pass ioredisStore(client) or nodeRedisStore(client) " +
-      "of holdfast/redis as the option store.";
-  return invalid(`${problem} Set ${variable} to the REST URL of the database. ${otherwise}`);
+    ? "Workers can't keep connections between requests, so they need an Upstash-compatible REST API."
+    : "If it has none, use ioredis or node-redis and pass ioredisStore(client) or nodeRedisStore(client) " +
+      "from holdfast/redis as the store option.";
+  return invalid(`${problem} Set ${variable} to the database's REST URL. ${otherwise}`);
 }
 
 /**
@@ -58,7 +58,7 @@ function tcpUrl(text: string, variable: string): HoldfastError {
  */
 export function checkEncrypted(maker: string, url: string): void {
   if (/^http:/i.test(url) && UPSTASH.test(`${url}/`))
-    throw invalid(`${maker}: url must begin with https://, since http:// sends the token unencrypted.`);
+    throw invalid(`${maker}: url must start with https://, since http:// sends the token unencrypted.`);
 }
 
 /** @throws HoldfastError `invalid-argument` for a malformed bearer token. */

@@ -60,9 +60,9 @@ function warnOfUnusedVariable(maker: string): void {
   const variable = readNamespaceVariable(processVariables());
   if (variable === "" || variable === DEFAULT_NAMESPACE) return;
   const isClass = /^[A-Z]/.test(maker);
-  const where = isClass ? `give ${maker} createLocks({ store, namespace })` : "pass the option namespace";
+  const where = isClass ? `give ${maker} createLocks({ store, namespace })` : "pass the namespace option";
   warnOnce(
-    `${NAMESPACE_VARIABLE} is set, but ${maker} was given its database in code, so it uses the namespace ` +
-      `"${DEFAULT_NAMESPACE}". To say which one you mean, ${where}.`,
+    `${NAMESPACE_VARIABLE} is set, but ${maker} has its database set in code, so it uses the namespace ` +
+      `"${DEFAULT_NAMESPACE}". To choose a namespace, ${where}.`,
   );
 }

@@ -10,20 +10,20 @@ import {
 import { isHttpUrl, UPSTASH_VARIABLES } from "./variables.ts";
 
 const HOW_TO_SET: Readonly<Record<Platform, string>> = {
-  workers: "Set secrets with `npx wrangler secret put NAME`, and in .dev.vars for `wrangler dev`.",
+  workers: "Set secrets with `npx wrangler secret put NAME`, or in .dev.vars for `wrangler dev`.",
   vercel:
     "Connect an Upstash database to this environment in the project's Storage tab, which sets KV_REST_API_URL and " +
-    "KV_REST_API_TOKEN, and deploy again.",
+    "KV_REST_API_TOKEN, and redeploy.",
   lambda: "Set the variables in the function's configuration.",
-  deno: "Set the variables in the settings of the app, or run deno with --allow-env and --env-file.",
-  browser: "A page must not have the database's token: use createClient of holdfast/client.",
+  deno: "Set the variables in the app's settings, or run deno with --allow-env and --env-file.",
+  browser: "Never expose the database token to a browser: use createClient from holdfast/client.",
   next:
-    "Put the variables into .env.local, or into the settings of your host, and start Next.js again. " +
-    "`npx holdfast-gateway` starts a database for development and prints them.",
+    "Set the variables in .env.local or your host's settings, and restart Next.js. " +
+    "`npx holdfast-gateway` starts a dev database and prints its variables.",
   other:
     "Set the variables for this process, for example with `node --env-file=.env`. If your framework keeps them out of " +
-    "process.env, as SvelteKit does, pass its variables as the option env. `npx holdfast-gateway` starts a database " +
-    "for development and prints them.",
+    "process.env, as SvelteKit does, pass them as the env option. `npx holdfast-gateway` starts a dev database " +
+    "and prints its variables.",
 };
 
 /** Example `store` functions for wrappers, which are created at module scope where `env` isn't available. */
@@ -36,8 +36,8 @@ const STORE_FUNCTIONS: Readonly<Record<string, string>> = {
 
 function adviseObject(maker: string): string {
   const store = STORE_FUNCTIONS[maker];
-  const how = store ? `, from a function: { store: ${store} }` : "";
-  return `To use a Durable Object, pass durableObjectStore(env.HOLDFAST) as the option store${how}.`;
+  const how = store ? `, using a function: { store: ${store} }` : "";
+  return `To use a Durable Object, pass durableObjectStore(env.HOLDFAST) as the store option${how}.`;
 }
 
 /** Creates an error for a missing environment variable, with platform-specific setup instructions. */
@@ -53,10 +53,10 @@ export function notConfigured(problem: string): HoldfastError {
  */
 export function foundNoDatabase(maker: string, env: object | undefined): HoldfastError {
   if (hasObjectBinding(env))
-    return invalid(`${maker} found no database, but the binding HOLDFAST. ${adviseObject(maker)}`);
+    return invalid(`${maker} found no database, only a HOLDFAST binding. ${adviseObject(maker)}`);
   if (env === undefined && detectPlatform() === "deno" && !hasProcess())
     return invalid(
-      `${maker} found no database, since this Deno has no process.env. Pass Deno.env.toObject() as the option env.`,
+      `${maker} found no database: this Deno version has no process.env. Pass Deno.env.toObject() as the env option.`,
     );
   const sentences = [
     `${maker} found no database: ${UPSTASH_VARIABLES.url} and ${UPSTASH_VARIABLES.token} are not set.`,
@@ -84,13 +84,13 @@ function describeOthers(variables: object): string | undefined {
   const rest =
     names.find((name) => /(REDIS_REST|REST_API)_URL$/i.test(name)) ??
     addresses.find((name) => isHttpUrl(readVariable(variables, name)));
-  if (rest === "UPSTASH_REDIS_URL") return `To use the database of ${rest}, also set UPSTASH_REDIS_TOKEN.`;
-  if (rest) return `To use the database of ${rest}, pass restStore({ url, token }) as the option store.`;
+  if (rest === "UPSTASH_REDIS_URL") return `To use ${rest}, also set UPSTASH_REDIS_TOKEN.`;
+  if (rest) return `To use ${rest}, pass restStore({ url, token }) as the store option.`;
   if (names.includes("HOLDFAST_URL"))
-    return "To use the lock service of HOLDFAST_URL, call createClient of holdfast/client.";
+    return "To use the lock service at HOLDFAST_URL, call createClient from holdfast/client.";
   const [tcp] = addresses;
   // Workers don't keep connections between requests, so a TCP client wouldn't help.
   if (tcp && detectPlatform() !== "workers")
-    return `To use the Redis of ${tcp}, pass ioredisStore(client) or nodeRedisStore(client) of holdfast/redis as the option store.`;
+    return `To use ${tcp}, pass ioredisStore(client) or nodeRedisStore(client) from holdfast/redis as the store option.`;
   return undefined;
 }

@@ -67,7 +67,7 @@ export function createRestStore(maker: string, options: RestStoreOptions): Store
   if (fetch !== undefined && typeof fetch !== "function")
     throw invalid("restStore: fetch must be a function.");
   if (env !== undefined && (typeof env !== "object" || env === null))
-    throw invalid(`${maker}: env must be an object with variables, such as a Worker's env.`);
+    throw invalid(`${maker}: env must be an object of variables, such as a Worker's env.`);
   const timing = parseStoreTiming("restStore", rest);
 
   // An explicit but empty option doesn't fall back to the environment, which might specify a different database.
@@ -186,7 +186,7 @@ function decode(
       },
     ];
   if (status === 401 || status === 403)
-    throw new HoldfastError("unauthorized", `the store answered ${describe()}: check the REST token.`);
+    throw new HoldfastError("unauthorized", `the store returned ${describe()}: check the REST token.`);
 
   if (hasPath && PATH_AS_COMMAND.test(line))
     throw new HoldfastError(
@@ -195,10 +195,10 @@ function decode(
     );
   if (replies && first && (status === 200 || "error" in first)) return replies;
   if (status === 200)
-    return [{ retry: "network", text: "the answer was not the REST protocol's JSON", isOutage: false }];
+    return [{ retry: "network", text: "the response wasn't Redis REST API JSON", isOutage: false }];
   throw new HoldfastError(
     "refused",
-    `the store answered HTTP ${status}: ${blocked || "check that the URL is a Redis REST endpoint"}.`,
+    `the store returned HTTP ${status}: ${blocked || "check that the URL is a Redis REST endpoint"}.`,
   );
 }
 

@@ -39,7 +39,7 @@ const RULES: readonly Rule[] = [
   {
     beginning: /^execution timed out/,
     code: "unavailable",
-    advice: "the database stopped it",
+    advice: "the database aborted it",
     retry: "busy",
   },
   {
@@ -59,7 +59,7 @@ const RULES: readonly Rule[] = [
   {
     beginning: /^WRONGTYPE/,
     code: "kind-mismatch",
-    advice: "the name's key holds another data type; choose another name or namespace",
+    advice: "the Redis key holds another data type; choose another name or namespace",
   },
   {
     beginning: /^OOM/,
@@ -71,14 +71,14 @@ const RULES: readonly Rule[] = [
     beginning: /^DB capacity quota/,
     code: "refused",
     reason: "quota",
-    advice: "the database is out of memory for its plan; delete data or change the plan",
+    advice: "your plan's storage is full; delete data or upgrade",
     retry: "status",
   },
   {
     beginning: /^max (\w+ )?(requests?|bandwidth) limit/,
     code: "refused",
     reason: "quota",
-    advice: "the plan has no requests left; change the plan or wait for its next period",
+    advice: "your plan's quota is exhausted; upgrade or wait for it to reset",
   },
   {
     beginning: /^This database has (reached current Fixed plan|been suspended for exceeding)/,
@@ -96,15 +96,15 @@ const RULES: readonly Rule[] = [
     beginning: /^NOREPLICAS/,
     code: "refused",
     reason: "read-only",
-    advice: "too few replicas take part in writes",
+    advice: "too few replicas to accept writes",
   },
   {
     beginning: /^MISCONF/,
     code: "refused",
     reason: "read-only",
-    advice: "the database cannot persist what is written",
+    advice: "the database cannot persist writes",
   },
-  { beginning: /^CROSSSLOT/, code: "refused", advice: "its keys need one hash tag, such as {invoice:42}" },
+  { beginning: /^CROSSSLOT/, code: "refused", advice: "its keys must share a hash tag, like {invoice:42}" },
   {
     beginning: /^Dynamic keys/,
     code: "refused",
@@ -114,7 +114,7 @@ const RULES: readonly Rule[] = [
     beginning:
       /^(NOSCRIPT|unknown (redis )?command|command is not|(unexpected|unknown) flag|error compiling|syntax error|write commands)/i,
     code: "refused",
-    advice: "check that it is Redis 6.2 or newer and allows EVAL",
+    advice: "check that the server is Redis 6.2 or newer and allows EVAL",
   },
 ];
 
@@ -171,7 +171,7 @@ export function combineOutcomes([first, next]: readonly SendOutcome[]): TryOutco
 function missingRight(line: string): string {
   const [, name, kind = "command"] =
     /(?:permissions|can't).*?(?: '(.*)')? (command|key|channel)/.exec(line) ?? [];
-  return `the token or user has no right to ${(kind === "command" && name) || `a ${kind}`}; use one with full access, or the ACL of docs/guides/stores.md`;
+  return `the token or user isn't allowed to use ${(kind === "command" && name) || `a ${kind}`}; grant full access, or use the ACL in docs/guides/stores.md`;
 }
 
 /** A plain word or number, excluding words that introduce a secret. */

@@ -6,7 +6,7 @@ import { isWorkerClock, wasClockBehind } from "./running-time.ts";
 import type { RunOptions } from "./store.ts";
 
 /** A Worker's clock is frozen during computation, and timers start from that stale time. */
-const WORKER_HINT = " (in a Worker, computing since the last fetch can count too)";
+const WORKER_HINT = " (in a Worker, this can include CPU time since the last fetch)";
 
 /**
  * Runs one attempt, returning a timeout after `limitMs` even if `work` ignores its signal. Results that arrive after
@@ -39,7 +39,7 @@ export async function withTimeLimit<T extends object>(
   }
   if (inTime) return inTime;
   const hint = unitHint(limitMs) || (isWorkerd() ? WORKER_HINT : "");
-  const timeout: TryFailure = { retry: "timeout", text: `no answer within ${Math.round(limitMs)} ms${hint}` };
+  const timeout: TryFailure = { retry: "timeout", text: `timed out after ${Math.round(limitMs)} ms${hint}` };
   const wasBehind = isWorkerClock(clock) && (await wasClockBehind(clock, answer, background));
   return wasBehind ? { ...timeout, wasClockBehind: true } : timeout;
 }

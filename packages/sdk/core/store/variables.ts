@@ -38,8 +38,8 @@ export function findDatabase(variables: object): FoundCredentials | undefined {
   const tcp = readVariable(variables, "HOLDFAST_REDIS_URL");
   if (other && tcp && hostOf(tcp) !== hostOf(other.url))
     throw invalid(
-      `HOLDFAST_REDIS_URL and ${other.names.url} name different hosts, so this program and the command line would ` +
-        "not share their locks. Remove HOLDFAST_REDIS_URL, or pass a store for its Redis as the option store.",
+      `HOLDFAST_REDIS_URL and ${other.names.url} point to different hosts, so this app and the CLI wouldn't ` +
+        "share locks. Remove HOLDFAST_REDIS_URL, or connect to that Redis with the store option.",
     );
   return other;
 }
@@ -59,8 +59,8 @@ function findPrefixed(variables: object): FoundCredentials | undefined {
   if (url === undefined) return undefined;
   if (others.length > 0)
     throw invalid(
-      `${names.sort().join(" and ")} each name a database. Set ${UPSTASH_VARIABLES.url} and ` +
-        `${UPSTASH_VARIABLES.token} to the URL and the token of the one for locks.`,
+      `${names.sort().join(" and ")} each specify a database. Set ${UPSTASH_VARIABLES.url} and ` +
+        `${UPSTASH_VARIABLES.token} to the one Holdfast should use.`,
     );
   return readPair(variables, { url, token: url.replace(/URL$/, "TOKEN") });
 }
