@@ -35,13 +35,13 @@ type Backend = Omit<Connection, "keep"> & { readonly end: () => unknown };
 /** Maximum time that background work can delay exit. */
 const SETTLE_MS = 2000;
 
-const SOURCES = `The command line needs Redis, directly or through the lock service.
-Set the connection in the environment or in a file (--connection):
-  UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN   a database over REST
+const SOURCES = `No connection is configured. The CLI needs Redis, either directly or through the lock service.
+Set one of the following in the environment or in a file (--connection):
+  UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN   Redis over REST
   HOLDFAST_URL and HOLDFAST_API_KEY                     the lock service
-  HOLDFAST_REDIS_URL                                    redis:// or rediss://, with the package ioredis installed
-  KV_REST_API_URL and KV_REST_API_TOKEN                 a database over REST, as Vercel names it
-  UPSTASH_REDIS_URL and UPSTASH_REDIS_TOKEN             a database over REST, if the URL begins with https://`;
+  HOLDFAST_REDIS_URL                                    redis:// or rediss:// (requires the ioredis package)
+  KV_REST_API_URL and KV_REST_API_TOKEN                 Redis over REST (Vercel's variable names)
+  UPSTASH_REDIS_URL and UPSTASH_REDIS_TOKEN             Redis over REST (only if the URL starts with https://)`;
 
 /**
  * Connects and runs `work`. Then finishes background work, such as releasing a late grant, even after an error.
@@ -78,7 +78,7 @@ export async function openDatabase(env: Environment): Promise<Database> {
   throw new Failure(
     EXIT.config,
     env.HOLDFAST_URL
-      ? "This command needs a database, but HOLDFAST_URL is a lock service. Set the service's database with UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN."
+      ? "This command needs direct database access, but HOLDFAST_URL points to a lock service. Set UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN to the service's database."
       : SOURCES,
   );
 }
@@ -102,7 +102,7 @@ async function openBackend(
   };
   const service = configured(() => readPair(env, { url: "HOLDFAST_URL", token: "HOLDFAST_API_KEY" }));
   if (service && env.HOLDFAST_NAMESPACE)
-    throw usage("HOLDFAST_NAMESPACE and --namespace cannot be used with a lock service, which has its own.");
+    throw usage("HOLDFAST_NAMESPACE and --namespace can't be used with a lock service, which sets its own namespace.");
   if (service) return toService(service.url, service.token, keep);
   const { rest, redis } = namedDatabase(env);
   if (rest) return over(restStore({ url: rest[0], token: rest[1] }), () => {});
@@ -122,7 +122,7 @@ export function namedDatabase(env: Environment): { rest?: [string, string]; redi
   const rest = configured(() => (redis ? readPair(env, UPSTASH_VARIABLES) : findDatabase(env)));
   if (rest && isTcpUrl(rest.url))
     throw usage(
-      `${rest.names.url} must begin with https://. Put an address for TCP into HOLDFAST_REDIS_URL.`,
+      `${rest.names.url} must start with https://. For a TCP (redis://) URL, use HOLDFAST_REDIS_URL.`,
     );
   if (!rest) return redis ? { redis } : {};
   // Validate here, because `UPSTASH_REDIS_URL` and similar variables aren't checked until they're chosen for Holdfast.

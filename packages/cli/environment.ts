@@ -27,7 +27,7 @@ export function environment(file: string | undefined): Environment {
   if (Object.keys(env).some(isConnection) || findShort(env)) return env;
   throw new Failure(
     EXIT.config,
-    `--connection: ${JSON.stringify(file)} contains no connection. Add lines such as UPSTASH_REDIS_REST_URL=https://… and UPSTASH_REDIS_REST_TOKEN=…`,
+    `--connection: ${JSON.stringify(file)} contains no connection settings. Add lines such as UPSTASH_REDIS_REST_URL=https://… and UPSTASH_REDIS_REST_TOKEN=…`,
   );
 }
 
@@ -59,14 +59,14 @@ export function checkConnection(name: string, text: string): string {
   if (url && plain)
     throw new Failure(
       EXIT.config,
-      `${name} would send the token unencrypted. Begin it with ${plain.toLowerCase()}s://.`,
+      `${name} would send the token unencrypted. Use a URL that starts with ${plain.toLowerCase()}s://.`,
     );
   return url ? text.replace(/\/+$/, "") : text;
 }
 
 function describeCharacter(character: string): string {
-  if (character === " ") return "a blank";
-  if (character === "\uFFFD") return "a character that is not UTF-8";
+  if (character === " ") return "a space";
+  if (character === "\uFFFD") return "a character that is not valid UTF-8";
   const code = `\\u{${character.codePointAt(0)?.toString(16)}}`;
   return /[\p{Z}\p{C}]/u.test(character) ? `an invisible character (${code})` : `"${character}"`;
 }

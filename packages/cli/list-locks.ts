@@ -74,8 +74,8 @@ function readSortedPage(answer: Answer): (LockList & { readonly cursor: string }
 const RECENT_MS = 30_000;
 
 function describeGaps({ complete, asOf, scannedAt = asOf }: LockPageBody): string | undefined {
-  const advice = "Without --watch, the list has all locks.";
+  const advice = "Run without --watch to list all locks.";
   if (complete === false) return `This list is incomplete. ${advice}`;
   if (asOf - scannedAt < RECENT_MS) return undefined;
-  return `Locks taken directly with the SDK in the last ${span(asOf - scannedAt)} may be missing. ${advice}`;
+  return `Locks acquired directly with the SDK in the last ${span(asOf - scannedAt)} may be missing. ${advice}`;
 }

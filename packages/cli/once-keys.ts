@@ -85,6 +85,6 @@ function explainMissingRoute(error: unknown): never {
   if (!hasCode(error, "refused") || error.reason !== undefined) throw error;
   throw new Failure(
     EXIT.unavailable,
-    `${error.message} A service without POST /v1/once/forget needs an upgrade.`,
+    `${error.message} If the lock service doesn't support POST /v1/once/forget, upgrade it.`,
   );
 }

@@ -34,11 +34,15 @@ Examples:
   holdfast lock deploy -- ./deploy.sh
   holdfast run --job nightly --schedule '0 2 * * *' --at-most 30m -- ./nightly.sh
   holdfast ls --watch
-  holdfast doctor                                           checks whether the database supports locks
-  source <(holdfast completion bash)                        also for zsh, fish and powershell
+  holdfast doctor                                           # check whether the database supports locks
+  source <(holdfast completion bash)                        # enable completions (also zsh, fish, powershell)
 
-The connection comes from the environment: UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN, or HOLDFAST_URL and
-HOLDFAST_API_KEY of a lock service, or HOLDFAST_REDIS_URL (redis://…). Durations are written 500ms, 30s, 10m, 1h30m.
+To connect, set one of the following in the environment:
+  UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN   Redis over REST
+  HOLDFAST_URL and HOLDFAST_API_KEY                     a lock service
+  HOLDFAST_REDIS_URL                                    Redis over TCP (redis://…)
+
+Durations take a unit, as in 500ms, 30s, 10m, or 1h30m.
 `;
 
 /**
@@ -80,13 +84,13 @@ const RUNNING = ["lock", "run"];
 
 function program(given: Given): Command {
   const root = new Command("holdfast")
-    .description("Distributed locks for people, scripts and crontabs")
+    .description("Distributed locks for the terminal, shell scripts, and cron jobs")
     .version(given.version)
     .exitOverride()
     .showHelpAfterError("Try --help.")
     .hook("preAction", (_root, command) => {
       if (given.command !== undefined && !RUNNING.includes(command.name()))
-        throw usage("This command runs no other command; remove -- and everything after it.");
+        throw usage("Only lock and run accept a command to execute. Remove -- and everything after it.");
     })
     .configureOutput({ outputError: (text, write) => write(text.replace(/^error: /, "holdfast: ")) })
     .addHelpText("after", HELP);

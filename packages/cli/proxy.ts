@@ -21,7 +21,7 @@ export function useProxy(env: Readonly<NodeJS.ProcessEnv>, direct = false): void
   const { setGlobalProxyFromEnv } = http as Partial<typeof http>;
   if (!setGlobalProxyFromEnv) {
     if (env.NODE_USE_ENV_PROXY !== "1")
-      hint = ` ${name} is set, but Node ${process.versions.node} does not use this proxy. Node 24.14 and newer do; Node 22.21 and 24.5 need NODE_USE_ENV_PROXY=1.`;
+      hint = ` ${name} is set, but Node ${process.versions.node} ignores it. Use Node 24.14 or newer, or set NODE_USE_ENV_PROXY=1 on Node 22.21 or 24.5.`;
     return;
   }
   const [httpsProxy, httpProxy] = [env.https_proxy || env.HTTPS_PROXY, env.http_proxy || env.HTTP_PROXY].map(
@@ -36,8 +36,8 @@ export function useProxy(env: Readonly<NodeJS.ProcessEnv>, direct = false): void
       ...(httpProxy && { http_proxy: httpProxy }),
       no_proxy: [env.no_proxy || env.NO_PROXY, ...bypassed].filter(Boolean).join(","),
     });
-    hint = ` Requests go through the proxy of ${name}.`;
+    hint = ` Requests go through the proxy set in ${name}.`;
   } catch {
-    hint = ` The proxy of ${name} is not used, since it is no URL such as http://proxy:8080.`;
+    hint = ` ${name} is ignored because it isn't a valid proxy URL, such as http://proxy:8080.`;
   }
 }

@@ -23,9 +23,9 @@ const LOOPBACK = ["localhost", "127.0.0.1", "[::1]"];
 export function serviceApi({ url, connection, tenant }: ServiceOptions): CallService {
   const env = environment(connection);
   const base = checkUrl(url ?? env.HOLDFAST_URL);
-  if (!env.HOLDFAST_API_KEY) throw new Failure(EXIT.config, "Set HOLDFAST_API_KEY to the operator's key.");
+  if (!env.HOLDFAST_API_KEY) throw new Failure(EXIT.config, "Set HOLDFAST_API_KEY to the operator key.");
   if (tenant !== undefined && !/^[a-z0-9-]+$/.test(tenant))
-    throw new Failure(EXIT.usage, "--tenant consists of a-z, 0-9 and -.");
+    throw new Failure(EXIT.usage, "--tenant can contain only a-z, 0-9, and hyphens.");
   useProxy(env, true);
 
   return async (method, path, body) => {
@@ -50,7 +50,7 @@ export function serviceApi({ url, connection, tenant }: ServiceOptions): CallSer
     if (status === 204 || (status < 300 && answer !== undefined)) return answer;
     throw new Failure(
       chooseExitCode(status),
-      `${status}: ${answer?.detail ?? "this is not an answer of the lock service"}`,
+      `${status}: ${answer?.detail ?? "the response is not from a lock service"}`,
     );
   };
 }
@@ -60,15 +60,15 @@ function checkUrl(text: string | undefined): URL {
   if (!text) throw new Failure(EXIT.config, "Set HOLDFAST_URL to the service's URL, or pass --url.");
   const url = URL.canParse(text) ? new URL(text.replace(/\/*$/, "/")) : undefined;
   if (!url || !/^https?:$/.test(url.protocol) || url.username || url.password || url.search)
-    throw new Failure(EXIT.config, "HOLDFAST_URL is not a URL such as https://locks.example.com.");
+    throw new Failure(EXIT.config, "HOLDFAST_URL must be a URL such as https://locks.example.com.");
   if (url.protocol === "http:" && !LOOPBACK.includes(url.hostname))
-    throw new Failure(EXIT.config, "HOLDFAST_URL must begin with https: the key would be sent unencrypted.");
+    throw new Failure(EXIT.config, "HOLDFAST_URL must use https, or the key would be sent unencrypted.");
   return url;
 }
 
 function unreachable({ message, cause }: Error, method: string): Failure {
   const reason = cause instanceof Error && cause.message !== "" ? cause.message : message;
-  const advice = method === "GET" ? "" : " The request may have arrived: holdfast keys list shows that.";
+  const advice = method === "GET" ? "" : " The request may have succeeded. Check with holdfast keys list.";
   return new Failure(EXIT.unavailable, `The service cannot be reached: ${reason}.${advice}${proxyHint()}`);
 }
 

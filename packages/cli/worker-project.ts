@@ -32,11 +32,11 @@ export function planWorkerProject(folder: string): Map<string, string> {
     ...["wrangler.toml", "wrangler.json"].filter((path) => read(path) !== undefined),
     ...Object.entries(wanted.scripts ?? {})
       .filter(([name, script]) => (manifest.scripts?.[name] ?? script) !== script)
-      .map(([name]) => `the script "${name}" of package.json`),
+      .map(([name]) => `"${name}" script in package.json`),
   ];
   if (inTheWay.length > 0)
     throw usage(
-      `Nothing was written, since this folder has its own ${inTheWay.join(", ")}. Use an empty folder.`,
+      `Nothing was written because this directory already has its own ${inTheWay.join(", ")}. Use an empty directory.`,
     );
 
   files.set("package.json", `${JSON.stringify(addToManifest(manifest, wanted), undefined, 2)}\n`);
@@ -54,7 +54,7 @@ function readTemplate(path: string, packed = path): string {
   const places = [`./template/${packed}`, `../../apps/worker/${path}`];
   const files = places.map((place) => new URL(place, import.meta.url));
   const file = files.find((candidate) => existsSync(candidate));
-  if (!file) throw new Error(`The package has no template/${packed}. Install it again.`);
+  if (!file) throw new Error(`The holdfast package is missing template/${packed}. Reinstall it.`);
   return readFileSync(file, "utf8");
 }
 
@@ -78,10 +78,10 @@ function parseManifest(text = "{}"): Manifest {
   try {
     manifest = JSON.parse(text.replace(/^\uFEFF/, ""));
   } catch {
-    throw usage("package.json of this folder is not valid JSON.");
+    throw usage("package.json in this directory is not valid JSON.");
   }
   if (!manifest?.dependencies?.holdfast && !manifest?.devDependencies?.holdfast)
-    throw usage("Install the package holdfast in this folder first: the Worker imports it.");
+    throw usage("Install the holdfast package in this directory first. The Worker imports it.");
   return manifest;
 }
 

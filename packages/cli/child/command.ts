@@ -70,6 +70,6 @@ function isRunnable(path: string): boolean {
 /** Uses exit code 127 if the command doesn't exist, or 126 if it can't be run. */
 export function notStarted(file: string, code: string | undefined): Failure {
   const missing = code === "ENOENT";
-  const why = missing ? "there is no such command" : `it cannot be run (${code})`;
+  const why = missing ? "command not found" : `cannot be executed (${code})`;
   return new Failure(missing ? EXIT.notFound : EXIT.cannotRun, `${JSON.stringify(file)}: ${why}.`);
 }

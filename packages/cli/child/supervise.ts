@@ -54,7 +54,7 @@ export async function supervise(
     watch.stop();
     if (watch.lost) {
       await endRest(child, watch.killAt(), "all");
-      throw new Failure(EXIT.lost, `${lost}; the command ended with ${exitCode}.`);
+      throw new Failure(EXIT.lost, `${lost}; the command exited with code ${exitCode}.`);
     }
     const wasInterrupted = forwarding.endRequested;
     if (wasInterrupted) await endRest(child, performance.now() + graceMs, "group");
@@ -104,7 +104,7 @@ function watchLoss(child: Child, held: Held, graceMs: number) {
       child.send("SIGKILL");
       signalAll(child, "SIGKILL", "all");
     }, graceMs);
-    printMessage("the lock is lost, cannot be renewed, or is near its time limit; stopping the command.");
+    printMessage("the lock was lost, can't be renewed, or is near its time limit; stopping the command.");
     signalAll(child, "SIGTERM", "all");
   };
   // Each renewal extends the lease, so check the remaining time again.

@@ -6,7 +6,7 @@ import { EXIT, Failure, usage } from "../failure.ts";
 /** @throws Failure unless the user confirms. */
 export async function confirm(question: string): Promise<void> {
   const answer = await ask(`${question} [y/N] `, { output: process.stderr });
-  if (!/^y(es)?$/i.test(answer.trim())) throw new Failure(EXIT.conflict, "cancelled.");
+  if (!/^y(es)?$/i.test(answer.trim())) throw new Failure(EXIT.conflict, "canceled.");
 }
 
 /** Reads from stdin because the caller may be a bearer token, and arguments show up in shell history and `ps`. */
@@ -14,7 +14,7 @@ export async function readCaller(): Promise<string> {
   const caller = process.stdin.isTTY ? await askUnseen() : (await text(process.stdin)).replace(/\r?\n$/, "");
   if (caller === "")
     throw usage(
-      "Give the request's caller on standard input: its whole Authorization header, or what scope returns.",
+      "No caller on stdin. Pipe in the request's full Authorization header, or your scope function's result.",
     );
   return caller;
 }
@@ -22,7 +22,7 @@ export async function readCaller(): Promise<string> {
 async function askUnseen(): Promise<string> {
   // Omitting `output` disables echo. Prompt only after the terminal's echo is off too.
   const answer = ask("", { terminal: true });
-  process.stderr.write("Caller (the whole Authorization header, or what scope returns): ");
+  process.stderr.write("Caller (full Authorization header, or your scope function's result): ");
   return answer.finally(() => process.stderr.write("\n"));
 }
 

@@ -53,8 +53,10 @@ interface DoctorOptions extends ConnectOptions {
 }
 
 const EXAMPLES = `
-It takes a few seconds, at most 20, and about 100 requests (300 billed commands). It deletes everything that it writes, and
-the report holds no token, password or address. Exit code 0: locks work here; 1: something has to be changed.
+The checks take a few seconds (20 at most) and about 100 requests (300 billed commands). All test data is deleted
+afterward, and the report contains no tokens, passwords, or addresses.
+
+Exits with 0 if locks work with this database, or 1 if something needs to be fixed.
 
 Examples:
   holdfast doctor
@@ -65,12 +67,12 @@ Examples:
 export function doctorCommand(parent: Command, given: Given): void {
   const command = parent
     .command("doctor")
-    .description("check whether the database supports locks, and say what to change")
+    .description("check whether the database supports locks, and suggest fixes")
     .option(
       "--script-limit",
-      "measure how long a script may run; blocks the database for up to 400ms at a time",
+      "measure the server's script time limit (blocks the database for up to 400ms at a time)",
     )
-    .option("--json", "print JSON")
+    .option("--json", "output as JSON")
     .addHelpText("after", EXAMPLES);
   addConnectionOptions(command).action(async (options: DoctorOptions) => {
     const { connection, scriptLimit = false, json } = options;

@@ -23,10 +23,10 @@ export interface BreakOptions extends ConnectOptions {
 }
 
 export async function forgetOnceKey(key: string, options: BreakOptions): Promise<void> {
-  if (!canBeKey(key)) throw usage(`A key of once has 1 to ${TASK_LIMITS.keyLength} characters.`);
+  if (!canBeKey(key)) throw usage(`A once key must be 1 to ${TASK_LIMITS.keyLength} characters.`);
   const state = await connected(options, ({ once }) => forget(once, key, options));
   if (state === "free" && keyOfLock(key) !== undefined)
-    printMessage('If "once:" is not part of the key that your application wrote, leave it out.');
+    printMessage('If "once:" is not part of the key that your application uses, omit that prefix.');
   report(key, state, options);
 }
 
@@ -40,7 +40,7 @@ export async function forgetRequest(requestKey: string, options: BreakOptions): 
     if (found.length > 1)
       throw new Failure(
         EXIT.conflict,
-        `Several requests fit, so nothing was forgotten. Pass one of their keys to --forget:\n${found.join("\n")}`,
+        `Multiple requests match, so nothing was cleared. Pass one of their keys to --forget:\n${found.join("\n")}`,
       );
     report(key ?? null, key === undefined ? "free" : await forget(once, key, options), options);
   });
@@ -55,7 +55,7 @@ async function forget(
   const [shown] = await once.inspect([key]);
   if (!shown) return "free";
   if (shown.state === "running") return "running";
-  await confirm(`${keyText(shown)}\n\nForget "${printable(key)}", so that its next call runs again?`);
+  await confirm(`${keyText(shown)}\n\nClear "${printable(key)}" so that the next call runs again?`);
   // The key may have run again during the prompt.
   return once.forget(key, reason, fence ?? shown.fence ?? undefined);
 }
@@ -65,5 +65,5 @@ function report(key: string | null, state: Forgetting, { json }: BreakOptions): 
   if (json) print(JSON.stringify({ key, state }, undefined, 2));
   if (state === "running" || state === "changed") throw new Failure(EXIT.conflict, NOT_FORGOTTEN[state]);
   if (json) return;
-  print(state === "free" ? NOT_FORGOTTEN.free : printable(`Forgotten: "${key}". Its next call runs again.`));
+  print(state === "free" ? NOT_FORGOTTEN.free : printable(`Forgotten: "${key}". The next call will run again.`));
 }

@@ -7,24 +7,24 @@ import { print } from "../output/text.ts";
 import { planWorkerProject } from "../worker-project.ts";
 
 const HELP = `
-Run it in a folder in which the package holdfast is installed. It adds to package.json and .gitignore, and replaces no
-file.
+Run this command in a directory where the holdfast package is installed. It adds entries to package.json and
+.gitignore, and doesn't overwrite existing files.
 `;
 
 const NEXT_STEPS = `
-Try it, with a database on this machine. Wrangler needs Node 22 or newer.
-  npm run dev              then open http://localhost:8787 and sign in with HOLDFAST_API_KEY of .dev.vars
+Try it with a local database (Wrangler requires Node 22 or newer):
+  npm run dev              then open http://localhost:8787 and sign in with the HOLDFAST_API_KEY from .dev.vars
 
 Deploy it:
-  cp .dev.vars.example secrets.env     then fill in your database and a new key
+  cp .dev.vars.example secrets.env     then fill in your database credentials and a new API key
   npx wrangler deploy --secrets-file secrets.env`;
 
 /** `holdfast init`: scaffolds the lock service as a Cloudflare Worker. */
 export function initCommand(parent: Command): void {
   parent
     .command("init")
-    .description("write the lock service as a Cloudflare Worker into this folder")
-    .option("--no-install", "do not install wrangler and the Worker's libraries")
+    .description("scaffold the lock service as a Cloudflare Worker in the current directory")
+    .option("--no-install", "skip installing wrangler and the Worker's dependencies")
     .addHelpText("after", HELP)
     .action(({ install }: { install: boolean }) => {
       for (const [path, text] of planWorkerProject(process.cwd())) {
@@ -47,6 +47,6 @@ function installLibraries(): void {
   if (status !== 0)
     throw new Failure(
       EXIT.unavailable,
-      `The project is written, but "${manager} install" failed. Run it again.`,
+      `The project was created, but "${manager} install" failed. Run the install again.`,
     );
 }

@@ -23,8 +23,8 @@ interface InspectOptions extends ShowOptions {
 }
 
 const EXAMPLES = `
---request reads the request's caller from standard input: its whole Authorization header, or what scope returns.
-Write once: before a key that begins with a dash.
+--request reads the caller's identity from stdin: the request's full Authorization header, or the value that your
+scope function returns. If a once key starts with a dash, prefix it with "once:".
 
 Examples:
   holdfast inspect deploy --watch 500ms
@@ -37,10 +37,10 @@ Examples:
 export function inspectCommand(parent: Command): void {
   const command = parent
     .command("inspect")
-    .description("show the holders and waiters of a lock, or what is remembered for a key of once")
-    .argument("[name]", "the lock's name, or the key of once")
-    .option("--request <key>", "show the request with this Idempotency-Key, in place of a name")
-    .option("--result", "also show the stored result of a key or a request")
+    .description("show a lock's holders and waiters, or the stored state of a once key")
+    .argument("[name]", "lock name or once key")
+    .option("--request <key>", "look up a request by its Idempotency-Key instead of passing a name")
+    .option("--result", "include the stored result of the once key or request")
     .addHelpText("after", EXAMPLES);
   addShowOptions(command).action(async (name: string | undefined, options: InspectOptions) => {
     const { request } = options;
@@ -53,7 +53,7 @@ export function inspectCommand(parent: Command): void {
 }
 
 const NO_REQUEST =
-  "Nothing is remembered for this request. If its caller and its key are exactly these, its next try runs.";
+  "Nothing is stored for this request. If you entered the exact caller and key, the next retry will run.";
 
 function showRequest(once: OnceKeys, keys: readonly string[], options: InspectOptions): Promise<void> {
   return show(
@@ -70,7 +70,7 @@ async function showName({ locks, once }: Connection, name: string, options: Insp
   const isOnlyKey = canBeKey(name) && !(await once.mayRead(name)) && (await once.mayRead(ownLock));
   let hasWarned = false;
   function warn(why: string): void {
-    if (!hasWarned) printMessage(`It is not known whether this is a key of once: ${why}`);
+    if (!hasWarned) printMessage(`Can't check whether this is a once key: ${why}`);
     hasWarned = true;
   }
 
@@ -84,7 +84,7 @@ async function showName({ locks, once }: Connection, name: string, options: Insp
     });
     const isUnknown = lock.kind === undefined && keyOfLock(lock.name) === undefined;
     if (isUnknown && !options.json && !(await once.mayRead(ownLock)))
-      warn("the API key does not allow its name.");
+      warn("the API key doesn't have access to it.");
     return { lock, reports };
   }
 

@@ -20,7 +20,7 @@ interface CreateOptions extends KeysOptions {
 }
 
 const HELP = `
-It calls the lock service at HOLDFAST_URL with HOLDFAST_API_KEY: the operator's key, or one with the scope locks:admin.
+Connects to the lock service at HOLDFAST_URL. HOLDFAST_API_KEY must be the operator key or have the locks:admin scope.
 
 Examples:
   holdfast keys create --label web --scope locks:acquire --scope locks:read --prefix tab: --expires-in 90d
@@ -32,27 +32,27 @@ Examples:
 export function keysCommand(parent: Command): void {
   const keys = parent
     .command("keys")
-    .description("create, list and revoke the API keys of a lock service")
+    .description("create, list, and revoke a lock service's API keys")
     .addHelpText("after", HELP);
   const subcommand = (name: string, description: string) =>
     keys
       .command(name)
       .description(description)
-      .option("--tenant <name>", "the tenant of the keys (default: the caller's own)")
-      .option("--url <url>", "the lock service (default: $HOLDFAST_URL)")
-      .option("--connection <file>", "also read the connection from a file with NAME=value lines")
-      .option("--json", "print JSON");
+      .option("--tenant <name>", "tenant that owns the keys (default: your API key's tenant)")
+      .option("--url <url>", "lock service URL (default: $HOLDFAST_URL)")
+      .option("--connection <file>", "also read connection settings from a file of NAME=value lines")
+      .option("--json", "output as JSON");
 
-  subcommand("create", "create a key and print it; it cannot be shown again")
-    .requiredOption("--label <text>", "what the key is for")
-    .requiredOption("--scope <scope>", `repeatable: ${SCOPES.join(", ")}; none includes another`, addScope)
-    .option("--prefix <text>", "repeatable: the names that it may use begin with one (default: all)", add)
-    .addOption(time("--max-ttl <duration>", "maxTtlMs", "its longest lease"))
-    .option("--rate <requests/duration>", "its rate limit, such as 600/1m", rate)
-    .addOption(time("--expires-in <duration>", "expiresInMs", "when it stops working (default: never)"))
+  subcommand("create", "create an API key and print it (shown only once)")
+    .requiredOption("--label <text>", "description of what the key is for")
+    .requiredOption("--scope <scope>", `${SCOPES.join(", ")} (repeatable; no scope implies another)`, addScope)
+    .option("--prefix <text>", "restrict to lock names with this prefix (repeatable; default: all)", add)
+    .addOption(time("--max-ttl <duration>", "maxTtlMs", "maximum lease duration the key can request"))
+    .option("--rate <requests/duration>", "rate limit, such as 600/1m", rate)
+    .addOption(time("--expires-in <duration>", "expiresInMs", "time until the key expires (default: never)"))
     .action(create);
-  subcommand("list", "list the keys, without their secrets").action(list);
-  subcommand("revoke", "revoke a key").argument("<id>", "its id, which list shows").action(revoke);
+  subcommand("list", "list API keys (secrets aren't shown)").action(list);
+  subcommand("revoke", "revoke an API key").argument("<id>", "key ID, from keys list").action(revoke);
 }
 
 async function create(options: CreateOptions): Promise<void> {
@@ -90,11 +90,11 @@ async function revoke(id: string, options: KeysOptions): Promise<void> {
   // Validate locally so that a full API key never ends up in a URL.
   if (!/^[0-9A-Za-z]{12}$/.test(id))
     throw usage(
-      "An id has 12 letters and digits: the part of the key after hf_, which holdfast keys list shows.",
+      "A key ID must be the 12 letters and digits after hf_ in the key. Run holdfast keys list to see IDs.",
     );
   await serviceApi(options)("DELETE", `v1/keys/${id}`);
   if (options.json) print(JSON.stringify({ id, revoked: true }, undefined, 2));
-  else printMessage(`${id} is revoked. Instances that have cached it accept it for up to 30 s (keyCacheMs).`);
+  else printMessage(`${id} is revoked. Servers that cached the key may accept it for up to 30 s (keyCacheMs).`);
 }
 
 function describe({ id, label, tenant, scopes, prefixes, maxTtlMs, expiresAt }: KeyInfo): string {
@@ -103,9 +103,9 @@ function describe({ id, label, tenant, scopes, prefixes, maxTtlMs, expiresAt }: 
     JSON.stringify(label),
     tenant !== undefined && `tenant ${tenant}`,
     scopes.join(" "),
-    prefixes.includes("") ? "all names" : prefixes.map((prefix) => `${JSON.stringify(prefix)}…`).join(" "),
-    maxTtlMs !== undefined && `leases to ${maxTtlMs} ms`,
-    expiresAt !== undefined && `until ${moment(expiresAt)}`,
+    prefixes.includes("") ? "all locks" : prefixes.map((prefix) => `${JSON.stringify(prefix)}…`).join(" "),
+    maxTtlMs !== undefined && `max TTL ${maxTtlMs} ms`,
+    expiresAt !== undefined && `expires ${moment(expiresAt)}`,
   ];
   return printable(parts.filter((part) => part !== false).join("  "));
 }
@@ -115,13 +115,13 @@ function add(value: string, earlier: readonly string[] = []): readonly string[] 
 }
 
 function addScope(value: string, earlier?: readonly string[]): readonly string[] {
-  if (!SCOPES.some((scope) => scope === value)) throw new InvalidArgumentError(`Use ${SCOPES.join(", ")}.`);
+  if (!SCOPES.some((scope) => scope === value)) throw new InvalidArgumentError(`Valid scopes: ${SCOPES.join(", ")}.`);
   return add(value, earlier);
 }
 
 /** Parses `600/1m`, or `600/m`. */
 function rate(text: string): KeyInfo["rateLimit"] {
   const [, requests, window = ""] = /^(\d+)\/(.+)$/.exec(text) ?? [];
-  if (requests === undefined) throw new InvalidArgumentError("A rate is written 600/1m.");
+  if (requests === undefined) throw new InvalidArgumentError("Expected a rate such as 600/1m.");
   return { requests: Number(requests), windowMs: duration(/^\d/.test(window) ? window : `1${window}`) };
 }

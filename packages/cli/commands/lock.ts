@@ -34,14 +34,22 @@ interface LockOptions extends HoldOptions {
 const EXAMPLES = `
 Examples:
   holdfast lock deploy -- ./deploy.sh
-  holdfast lock deploy --no-wait -E 0 -- ./deploy.sh        one at a time, others exit at once
+  holdfast lock deploy --no-wait -E 0 -- ./deploy.sh        # exit with 0 immediately if the lock is held
   holdfast lock reports --kind read --wait 5m -- ./export
   holdfast lock api --kind semaphore --permits 4 -- ./call
   holdfast lock nightly --shell -- 'make && make publish'
 
-The command gets HOLDFAST_NAME, HOLDFAST_KIND and HOLDFAST_FENCE in its environment. holdfast exits with the
-command's exit code, or 128+n after signal n. Its own exit codes: 1 (or -E) lock busy, 64 wrong usage, 69 no answer,
-75 lock lost, 77 not allowed, 78 no connection set, 126 command cannot run, 127 command not found.
+The command receives the environment variables HOLDFAST_NAME, HOLDFAST_KIND, and HOLDFAST_FENCE.
+
+holdfast exits with the command's exit code, 128+n if terminated by signal n, or one of these codes:
+  1    the lock is held by someone else (change this code with -E)
+  64   invalid usage
+  69   no response from the database or lock service
+  75   the lock was lost
+  77   access denied
+  78   no connection configured
+  126  the command can't be executed
+  127  command not found
 `;
 
 /** `holdfast lock`: runs a command while holding a lock. */
@@ -50,22 +58,22 @@ export function lockCommand(parent: Command, given: Given): void {
     .command("lock")
     .description("run a command while holding a lock, like flock(1) but across machines")
     .usage("<name> [options] -- <command> [args...]")
-    .argument("<name>", "the lock's name")
-    .addOption(choice("--kind <kind>", "the kind of lock", ["mutex", "read", "write", "semaphore"]))
-    .option("--permits <n>", "the number of permits, with --kind semaphore", whole(1, 1_000_000))
+    .argument("<name>", "lock name")
+    .addOption(choice("--kind <kind>", "lock type", ["mutex", "read", "write", "semaphore"]))
+    .option("--permits <n>", "number of permits (requires --kind semaphore)", whole(1, 1_000_000))
     .option(
       "-w, --wait <duration>",
-      "how long to wait for the lock: 10s, 0, forever (default: forever)",
+      "how long to wait for the lock, such as 10s, 0, or forever (default: forever)",
       patience,
     )
-    .option("-n, --no-wait", "do not wait; same as --wait 0")
+    .option("-n, --no-wait", "exit immediately if the lock is held (same as --wait 0)")
     .option(
       "-E, --conflict-exit-code <n>",
-      "the exit code if the lock stays busy",
+      "exit code to use if the lock is still held after the wait",
       whole(0, 255),
       EXIT.conflict,
     )
-    .addOption(time("--max-hold <duration>", "maxHoldMs", "stop the command after this time"))
+    .addOption(time("--max-hold <duration>", "maxHoldMs", "time limit for the command"))
     .addHelpText("after", EXAMPLES);
   // Otherwise the negated option would set the default to `true`.
   command.setOptionValueWithSource("wait", Number.POSITIVE_INFINITY, "default");
@@ -80,14 +88,14 @@ function patience(text: string): number {
 
 /** Adds the options for subcommands that run a command under a lock. */
 export function addHoldOptions(command: Command, what: string): Command {
-  const grace = "time between SIGTERM and SIGKILL (default: a third of --ttl, 8s at most)";
+  const grace = "time between SIGTERM and SIGKILL (default: a third of --ttl, up to 8s)";
   return addConnectionOptions(
     command
-      .addOption(time("--ttl <duration>", "ttlMs", `how long a crashed machine blocks the ${what}`, "30s"))
+      .addOption(time("--ttl <duration>", "ttlMs", `how long the ${what} stays blocked after a crash`, "30s"))
       .addOption(time("--grace <duration>", "graceMs", grace))
       .option(
         "--shell",
-        "run the command, given as one argument, in $SHELL if that is bash, otherwise in /bin/sh",
+        "run the command (one quoted argument) in a shell: $SHELL if it's bash, otherwise /bin/sh",
       ),
   );
 }
@@ -128,7 +136,7 @@ const MAX_GRACE_MS = 8000;
 export function chooseGraceMs({ ttlMs, graceMs }: HoldOptions): number {
   if (graceMs !== undefined && graceMs > ttlMs / 2)
     throw usage(
-      `--grace must be at most half of --ttl, here ${span(ttlMs / 2)}, so that the command ends while the lock is held.`,
+      `--grace must be at most ${span(ttlMs / 2)} (half of --ttl) so that the command exits before the lock expires.`,
     );
   return graceMs ?? Math.min(Math.floor(ttlMs / 3), MAX_GRACE_MS);
 }
@@ -139,7 +147,7 @@ async function release(lease: Lease): Promise<void> {
     await lease.release();
   } catch {
     printMessage(
-      `the lock could not be released; it is free in ${span(lease.expiresAt - Date.now())} at the latest.`,
+      `the lock could not be released; it will expire within ${span(lease.expiresAt - Date.now())}.`,
     );
   }
 }
@@ -179,14 +187,14 @@ async function takeLock(
     });
   } catch (error) {
     if (!(error instanceof LockTimeoutError)) throw error;
-    const since = `held by others, last granted ${span(error.heldForMs)} ago`;
+    const since = `held by someone else, last acquired ${span(error.heldForMs)} ago`;
     throw new Failure(conflictExitCode, `the lock "${name}" is ${since}.`);
   }
 }
 
 function chooseLock(locks: Locks, name: string, { kind, permits }: LockOptions): Pick<Semaphore, "acquire"> {
   if ((kind === "semaphore") !== (permits !== undefined))
-    throw usage("--kind semaphore and --permits belong together.");
+    throw usage("--kind semaphore and --permits must be used together.");
   if (kind === "mutex") return { acquire: (options) => locks.acquire(name, options) };
   return kind === "semaphore"
     ? locks.semaphore(name, { permits: permits ?? 1 })

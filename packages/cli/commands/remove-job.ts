@@ -5,7 +5,8 @@ import { print, printable } from "../output/text.ts";
 import { addConnectionOptions } from "./shared.ts";
 
 const EXAMPLES = `
-Its history is deleted. Its occurrences are still remembered, and its next run lists it again.
+Deletes the job's history. Past occurrences are still stored, so duplicates are still skipped. If the job runs again,
+it reappears in the job list.
 
 Examples:
   holdfast remove-job nightly
@@ -15,14 +16,14 @@ Examples:
 export function removeJobCommand(parent: Command): void {
   const command = parent
     .command("remove-job")
-    .description("remove a job that is no longer scheduled, so that it does not count as missed")
-    .argument("<job>", "the job's name")
+    .description("remove a job that is no longer scheduled so it isn't reported as missed")
+    .argument("<job>", "job name")
     .addHelpText("after", EXAMPLES);
   addConnectionOptions(command).action(async (job: string, options: ConnectOptions) => {
     await connected(options, async ({ jobs, locks }) => {
       const removed = await createCronOver({ commands: jobs, locks }).remove(job);
       print(
-        printable(removed ? `Removed: "${job}".` : `There is no job "${job}". holdfast history lists them.`),
+        printable(removed ? `Removed: "${job}".` : `Job "${job}" not found. Run holdfast history to list jobs.`),
       );
     });
   });

@@ -63,7 +63,7 @@ function nameStartByHand(): string {
 function assumeZone(expression: string | undefined, { dialect, verbose }: Flags): string | undefined {
   const zone = expression === undefined ? undefined : machineZone(expression, dialect);
   if (zone !== undefined && (verbose || process.stderr.isTTY))
-    printMessage(`the schedule uses ${zone}, this machine's time zone; set another one with --time-zone.`);
+    printMessage(`the schedule uses this machine's time zone (${zone}); use --time-zone to change it.`);
   return zone;
 }
 

@@ -20,15 +20,15 @@ const DEFAULT_PORT = 8787;
 const port = whole(0, 65_535);
 
 const HELP = `
-The lock service with its dashboard. docs/reference/service.md lists all variables. The database:
-  UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN   over REST
-  HOLDFAST_REDIS_URL                                    redis:// or rediss://
-  KV_REST_API_URL and KV_REST_API_TOKEN                 over REST, as Vercel names it
-  UPSTASH_REDIS_URL and UPSTASH_REDIS_TOKEN             over REST, if HOLDFAST_API_KEY is set
-  none                                                  in memory, for development; lost on exit
+Choose the database with these environment variables (see docs/reference/service.md for all settings):
+  UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN   Redis over REST
+  HOLDFAST_REDIS_URL                                    Redis over TCP (redis:// or rediss://)
+  KV_REST_API_URL and KV_REST_API_TOKEN                 Redis over REST (Vercel's variable names)
+  UPSTASH_REDIS_URL and UPSTASH_REDIS_TOKEN             Redis over REST (only if HOLDFAST_API_KEY is set)
+  none of these                                         in-memory store for development (data is lost on exit)
 
-After SIGTERM or Ctrl-C, callers that wait for a lock are told to continue elsewhere, and other requests are finished. It
-exits within 10 seconds.
+On SIGTERM or Ctrl-C, the server tells clients that are waiting for a lock to continue on another instance, finishes
+all other requests, and exits within 10 seconds.
 
 Examples:
   holdfast serve
@@ -40,9 +40,9 @@ Examples:
 export function serveCommand(parent: Command): void {
   const command = parent
     .command("serve")
-    .description("run the lock service with its dashboard")
-    .option("--port <number>", `the port, 0 for any free one (default: $PORT, else ${DEFAULT_PORT})`, port)
-    .option("--host <address>", "the address to listen on; 0.0.0.0 is every interface", "127.0.0.1")
+    .description("run the lock service and its dashboard")
+    .option("--port <number>", `listen port, or 0 for any free port (default: $PORT or ${DEFAULT_PORT})`, port)
+    .option("--host <address>", "listen address, or 0.0.0.0 for all interfaces", "127.0.0.1")
     .addHelpText("after", HELP);
   addConnectionOptions(command).action(async (options: ServeOptions) => {
     using signals = listenToSignals();
@@ -70,7 +70,7 @@ async function serve({ connection, namespace, ...options }: ServeOptions, end: A
   const database = rest
     ? { variables: { UPSTASH_REDIS_REST_URL: rest[0], UPSTASH_REDIS_REST_TOKEN: rest[1] }, close() {} }
     : await openDatabase(redis).catch((error: Error) => {
-        throw new Failure(EXIT.unavailable, `the database cannot be opened: ${error.message}`);
+        throw new Failure(EXIT.unavailable, `cannot open the database: ${error.message}`);
       });
   try {
     const key = env.HOLDFAST_API_KEY ?? (inMemory ? randomBytes(24).toString("base64url") : undefined);
@@ -85,11 +85,11 @@ async function serve({ connection, namespace, ...options }: ServeOptions, end: A
       throw explained(error, listening);
     });
     const lines = [`the lock service and its dashboard are at ${server.url}`];
-    if (inMemory) lines.push("Locks are stored in memory, until the service ends.");
+    if (inMemory) lines.push("Locks are stored in memory and will be lost when the service stops.");
     if (key !== env.HOLDFAST_API_KEY) lines.push(`HOLDFAST_API_KEY is not set; using ${key} for this run`);
     printMessage(lines.join("\n"));
     void server.trouble().then((trouble) => {
-      if (trouble) printMessage(`warning: requests fail until the database can be used. ${trouble}`);
+      if (trouble) printMessage(`warning: requests will fail until the database is available. ${trouble}`);
     });
     if (!end.aborted) await once(end, "abort");
     await server.stop();
@@ -113,7 +113,7 @@ function explained(error: unknown, { host, port }: { host: string; port: number 
   if (code === "EADDRINUSE")
     return new Failure(EXIT.unavailable, `port ${port} is in use; choose another one with --port`);
   if (code === "EACCES")
-    return new Failure(EXIT.unavailable, `port ${port} needs more rights; choose another one with --port`);
+    return new Failure(EXIT.unavailable, `port ${port} requires privileges; choose another with --port`);
   if (code === "EADDRNOTAVAIL" || code === "ENOTFOUND")
     return new Failure(EXIT.usage, `--host: ${host} is not an address of this machine`);
   return error;

@@ -15,17 +15,17 @@ export interface Given {
 /** `--connection` can't be named `--env-file`, because Node would intercept it. */
 export function addConnectionOptions(command: Command): Command {
   return command
-    .option("--connection <file>", "also read the connection from a file with NAME=value lines")
-    .option("--namespace <name>", "the namespace of the locks (default: $HOLDFAST_NAMESPACE, else holdfast)");
+    .option("--connection <file>", "also read connection settings from a file of NAME=value lines")
+    .option("--namespace <name>", "lock namespace (default: $HOLDFAST_NAMESPACE, or holdfast if unset)");
 }
 
 export function readCommand({ command }: Given, shell: boolean, example: string): readonly string[] {
   const taken = process.platform === "win32" ? ". PowerShell removes -- unless it is quoted: '--'" : "";
   if (command === undefined || command.length === 0 || command[0] === "")
-    throw usage(`Put the command after --, such as: ${example}${taken}`);
+    throw usage(`Put the command to run after --, for example: ${example}${taken}`);
   if (shell && command.length > 1)
     throw usage(
-      "With --shell the command is one argument: quote it as a whole, such as: -- 'make && make install'",
+      "--shell takes a single argument. Quote the whole command, for example: -- 'make && make install'",
     );
   return command;
 }
@@ -37,10 +37,10 @@ const WHOLE = /^(?:\d+(?:\.\d+)?(?:ms|s|m|h|d))+$/;
 export function duration(text: string): number {
   if (text === "0") return 0;
   if (/^\d+(\.\d+)?$/.test(text))
-    throw new InvalidArgumentError(`Add the unit: ${text}s for seconds, ${text}ms for milliseconds.`);
+    throw new InvalidArgumentError(`Add a unit: ${text}s for seconds, ${text}ms for milliseconds.`);
   const ms = WHOLE.test(text) ? parseDuration(text) : null;
-  if (ms === null) throw new InvalidArgumentError("A duration is written 500ms, 30s, 10m or 1h30m.");
-  if (!Number.isSafeInteger(ms)) throw new InvalidArgumentError("A duration is whole milliseconds.");
+  if (ms === null) throw new InvalidArgumentError("Expected a duration such as 500ms, 30s, 10m, or 1h30m.");
+  if (!Number.isSafeInteger(ms)) throw new InvalidArgumentError("Must be a whole number of milliseconds.");
   return ms;
 }
 
@@ -61,7 +61,7 @@ export function whole(min: number, max: number): (text: string) => number {
   return (text) => {
     const value = Number(text);
     if (!/^\d+$/.test(text) || value < min || value > max)
-      throw new InvalidArgumentError(`It must be a whole number from ${min} to ${max}.`);
+      throw new InvalidArgumentError(`Expected an integer from ${min} to ${max}.`);
     return value;
   };
 }

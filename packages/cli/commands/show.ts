@@ -18,8 +18,8 @@ export interface ShowOptions extends ConnectOptions {
 }
 
 const LS_EXAMPLES = `
-Free locks of the last minute are listed too, except with --watch
-through a lock service. Keys of once are listed only while they run.
+Locks that were held in the last minute are also listed, as free, unless you use --watch through a lock service.
+A once key is listed only while its call is running.
 
 Examples:
   holdfast ls --prefix invoice: --watch
@@ -30,8 +30,8 @@ Examples:
 export function lsCommand(parent: Command): void {
   const command = parent
     .command("ls")
-    .description("list the locks that are held, or were a moment ago")
-    .option("--prefix <prefix>", "only names with this prefix", "")
+    .description("list currently and recently held locks")
+    .option("--prefix <prefix>", "only list locks whose names start with this prefix", "")
     .addHelpText("after", LS_EXAMPLES);
   addShowOptions(command).action(async (options: ShowOptions & { readonly prefix: string }) => {
     const list = options.watch === undefined ? scanLocks : watchLocks;
@@ -51,10 +51,10 @@ Examples:
 export function historyCommand(parent: Command): void {
   const command = parent
     .command("history")
-    .description("show the latest runs of a job, or all jobs with the latest run of each")
-    .argument("[job]", "show the runs of this job")
-    .option("--limit <n>", "the number of runs to show", whole(1, 200), 20)
-    .option("--prefix <prefix>", "only jobs with this prefix", "")
+    .description("show a job's recent runs, or list every job with its latest run")
+    .argument("[job]", "job name (omit to list all jobs)")
+    .option("--limit <n>", "number of runs to show", whole(1, 200), 20)
+    .option("--prefix <prefix>", "only list jobs whose names start with this prefix", "")
     .addHelpText("after", HISTORY_EXAMPLES);
   addShowOptions(command).action(
     async (
@@ -92,14 +92,14 @@ const CLEAR = "\u001b[H\u001b[2J\u001b[3J";
 export function addShowOptions(command: Command): Command {
   return addConnectionOptions(
     command
-      .option("--json", "print JSON")
-      .option("--watch [duration]", "repeat this at an interval (default: 2s)", pause),
+      .option("--json", "output as JSON")
+      .option("--watch [duration]", "refresh the output at this interval (default: 2s)", pause),
   );
 }
 
 function pause(text: string): number {
   const ms = duration(text);
-  if (ms < 100 || ms > MAX_TIMER_MS) throw new InvalidArgumentError("The interval is from 100ms to 24d.");
+  if (ms < 100 || ms > MAX_TIMER_MS) throw new InvalidArgumentError("Must be between 100ms and 24d.");
   return ms;
 }
 

@@ -116,7 +116,7 @@ export async function tcpDatabase(url: string): Promise<Database> {
         throw new NoAnswer(`the connection failed (${clean(message)})`);
       }
     });
-    if ("retry" in outcome) throw new NoAnswer(outcome.text ?? "no answer");
+    if ("retry" in outcome) throw new NoAnswer(outcome.text ?? "no response");
     return outcome;
   }
 

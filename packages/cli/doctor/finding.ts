@@ -61,7 +61,7 @@ export function refused(
 ): Finding {
   const status = classifyRefusal(error);
   if (isUsedUp(error))
-    return { status, severity, found: error, cure: "Change the plan or raise its budget." };
+    return { status, severity, found: error, cure: "Upgrade the database plan or raise its budget." };
   const advice = (status === "not-allowed" && missingRight(error, namespace)) || cures[status];
   const cure = [advice, effect].filter(Boolean).join(" ");
   return { status, severity, found: error, ...(cure && { cure }) };
@@ -75,10 +75,10 @@ export function deniesKeys(error: string): boolean {
 /** Suggests the missing permission, if the error identifies it. */
 function missingRight(error: string, namespace: string): string | undefined {
   const [, command] = /the '([\w|]+)' command/.exec(error) ?? [];
-  if (command) return `Allow the user +${command}.`;
-  if (deniesKeys(error)) return `Allow the user "~${namespace}:*", or choose another --namespace.`;
+  if (command) return `Grant the Redis user +${command}.`;
+  if (deniesKeys(error)) return `Grant the Redis user "~${namespace}:*", or choose another --namespace.`;
   if (/\bchannels?\b/.test(error))
-    return `Allow the user "&${namespace}:*": new users of Redis 7 have no access to channels.`;
+    return `Grant the Redis user "&${namespace}:*". In Redis 7, new users have no channel access.`;
   return undefined;
 }
 

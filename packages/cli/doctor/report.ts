@@ -24,22 +24,22 @@ export function reportText({ versions, database, tookMs, keysLeft, checks, ok }:
   const rows = checks.map(({ check, status, found, cure = "" }, i) => {
     // When multiple checks fail for the same reason, show the advice only once.
     const same = checks.slice(0, i).find((earlier) => earlier.found === found && earlier.status === status);
-    return [check, status.replace("-", " "), ...(same ? [`as ${same.check}`, ""] : [found, cure])];
+    return [check, status.replace("-", " "), ...(same ? [`same as ${same.check}`, ""] : [found, cure])];
   });
   const errors = checks.filter(({ severity }) => severity === "error");
   const failed = errors.map(({ check }) => check).join(", ");
   const worth = checks.filter(({ severity }) => severity === "warning").map(({ check }) => check);
   return [
-    `holdfast ${versions.holdfast}, Node ${versions.node}; a database over ${database.over}, on ${database.host}; ${(tookMs / 1000).toFixed(1)} s`,
+    `holdfast ${versions.holdfast}, Node ${versions.node}; connected over ${database.over} to a database on ${database.host}; took ${(tookMs / 1000).toFixed(1)} s`,
     "",
     table(["CHECK", "RESULT", "FOUND", "WHAT TO DO"], rows, WIDTHS),
     "",
     ok
       ? "Locks work with this database."
       : errors.every(({ status }) => status === "unknown")
-        ? `Whether locks work with this database could not be found out: ${failed}.`
-        : `Locks do not work with this database, or are unsafe: ${failed}.`,
-    ...(ok && worth.length > 0 ? [`Consider: ${worth.join(", ")}.`] : []),
-    ...(keysLeft > 0 ? [`Up to ${keysLeft} keys could not be deleted; they expire within minutes.`] : []),
+        ? `Could not determine whether locks work with this database. Inconclusive checks: ${failed}.`
+        : `Locks do not work with this database, or are unsafe. Failed checks: ${failed}.`,
+    ...(ok && worth.length > 0 ? [`Checks with warnings: ${worth.join(", ")}.`] : []),
+    ...(keysLeft > 0 ? [`Up to ${keysLeft} test keys could not be deleted; they will expire within minutes.`] : []),
   ].join("\n");
 }

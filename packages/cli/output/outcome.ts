@@ -19,13 +19,13 @@ export function outcomeMessages(outcome: Outcome<void>, start: Start): string[] 
   } else if (start.verbose) messages.push(describeOutcome(outcome));
   if (lateMs !== undefined)
     messages.push(
-      `this start fits no time of the schedule: it came ${span(lateMs - (lateMs % MINUTE_MS))} after the latest one. ` +
-        "If the scheduler was on time, it uses another time zone: pass that one with --time-zone.",
+      `this run is off schedule: it started ${span(lateMs - (lateMs % MINUTE_MS))} after the last scheduled time. ` +
+        "If the scheduler was on time, it uses a different time zone. Pass that zone with --time-zone.",
     );
   if (outcome.outcome === "ran" && !outcome.recorded)
     messages.push(
-      "the command succeeded, but that could not be recorded yet. If the database does not answer before the lease " +
-        "ends, another delivery may run it again.",
+      "the command succeeded, but the result isn't recorded yet. If the database doesn't respond before the lease " +
+        "expires, another invocation may run the command again.",
     );
   return messages;
 }
@@ -46,7 +46,7 @@ function describeOutcome(outcome: Outcome<void>): string {
     case "skipped":
       return `${which}: skipped: ${describeSkip(outcome)}.`;
     default:
-      return `${which}: its attempts are used up.`;
+      return `${which}: no attempts left.`;
   }
 }
 
@@ -54,5 +54,5 @@ function describeSkip(outcome: Extract<Outcome<void>, { outcome: "skipped" }>): 
   if (outcome.why === "succeeded") return `it succeeded at ${moment(outcome.endedAt.getTime())}`;
   if (outcome.why === "running") return "it is running elsewhere";
   if (outcome.why === "overlap") return "another occurrence is running";
-  return `another occurrence started recently; it can start in ${span(outcome.retryAfterMs ?? 0)}`;
+  return `another occurrence started recently; this one can start in ${span(outcome.retryAfterMs ?? 0)}`;
 }

@@ -63,7 +63,7 @@ export const commands: Check = {
     const answer = await evaluate(context, SCRIPT, keys);
     const errors =
       "error" in answer ? [answer.error] : (readResult(answer) as string[]).map(context.database.clean);
-    if (errors.length === 0) return success(`all ${COMMANDS.length} that locks use, on ${namespace}:*`);
+    if (errors.length === 0) return success(`all ${COMMANDS.length} lock commands work on ${namespace}:*`);
 
     const keysDenied = errors.some(deniesKeys);
     const statuses = new Set<Status>(errors.map(classifyRefusal));
@@ -75,12 +75,12 @@ export const commands: Check = {
       severity: "error",
       found:
         keysDenied && status === "not-allowed"
-          ? `no access to the keys ${namespace}:*`
+          ? `no access to keys matching ${namespace}:*`
           : summary(names, errors),
       ...(status === "not-allowed" && {
         cure: keysDenied
-          ? `Allow the user "~${namespace}:*", or choose another --namespace.`
-          : `Allow the user ${names.map((name) => `+${name.toLowerCase()}`).join(" ") || "+eval"}.`,
+          ? `Grant the Redis user "~${namespace}:*", or choose another --namespace.`
+          : `Grant the Redis user ${names.map((name) => `+${name.toLowerCase()}`).join(" ") || "+eval"}.`,
       }),
       ...(status === "not-supported" && { cure: "Use Redis 6.2 or newer, or Valkey." }),
       data: { failed: names },
@@ -93,7 +93,7 @@ function summary(names: readonly string[], errors: readonly string[]): string {
   return names.length > 1 ? `${names.join(", ")}: ${first.slice(first.indexOf(" ") + 1)}` : first;
 }
 
-const RIGHTS = "Allow it +eval and +evalsha, or use a token with full access: a read-only one cannot lock.";
+const RIGHTS = "Grant the Redis user +eval and +evalsha, or use a full-access token. Read-only tokens can't lock.";
 /** A digest that matches no script. */
 const NOBODYS = "0".repeat(40);
 
@@ -103,7 +103,7 @@ export const scripts: Check = {
   async run(context) {
     const cures = {
       "not-allowed": RIGHTS,
-      "not-supported": "Enable EVAL and EVALSHA on the server, or use another one: locks are scripts.",
+      "not-supported": "Enable EVAL and EVALSHA on the server, or use another server. Locks need Lua scripts.",
     };
     const evaluated = await evaluate(context, "return 1");
     if ("error" in evaluated) return refused(context.namespace, "error", evaluated.error, cures);
@@ -113,7 +113,7 @@ export const scripts: Check = {
     return problem(
       "error",
       "EVALSHA returns a result for a script that does not exist",
-      "A proxy answers instead of the server. Connect to the server itself.",
+      "A proxy is responding instead of the server. Connect directly to the server.",
     );
   },
 };
@@ -127,14 +127,14 @@ export const hashing: Check = {
   optional: true,
   async run(context) {
     const answer = await evaluate(context, "return redis.sha1hex('abc')");
-    if ("result" in answer && answer.result === DIGEST_OF_ABC) return success("scripts have redis.sha1hex");
-    const without = "Locks can be taken without it, but update, jobs, inspect, list and the dashboard fail.";
+    if ("result" in answer && answer.result === DIGEST_OF_ABC) return success("redis.sha1hex is available");
+    const without = "Without sha1hex, locking works, but update, jobs, inspect, list, and the dashboard fail.";
     if ("error" in answer && !/sha1hex|attempt to call/i.test(answer.error))
       return refused(context.namespace, "warning", answer.error);
     return {
       status: "not-supported",
       severity: "error",
-      found: "error" in answer ? answer.error : "redis.sha1hex returns a wrong digest",
+      found: "error" in answer ? answer.error : "redis.sha1hex returns an incorrect digest",
       cure: `Use Redis 6.2 or newer, or Valkey. ${without}`,
     };
   },
@@ -147,7 +147,7 @@ export const keyLocking: Check = {
   async run(context) {
     const source = `${KEY_LOCKING}return redis.call('EXISTS', KEYS[1])`;
     const answer = await evaluate(context, source, [context.key("flag")]);
-    if (!("error" in answer)) return success("scripts lock only the keys that they name");
+    if (!("error" in answer)) return success("scripts lock only the keys they declare");
     if (!REFUSES_KEY_LOCKING.test(answer.error)) return refused(context.namespace, "warning", answer.error);
     const { host } = context.database;
     return {
@@ -156,7 +156,7 @@ export const keyLocking: Check = {
       found: "the server does not support allow-key-locking, so scripts are sent without it",
       cure:
         host === "Upstash"
-          ? "Report it: on Upstash each lock then blocks the whole database for a moment."
+          ? "Please report this. Without the flag, each lock briefly blocks the whole Upstash database."
           : "Nothing to do: only Upstash needs this flag.",
     };
   },
@@ -172,7 +172,7 @@ export const listing: Check = {
     if (!("error" in answer)) return success("locks can be listed");
     const cure = "Locks cannot be listed, but otherwise work.";
     return refused(context.namespace, "warning", answer.error, {
-      "not-allowed": "Allow the user +scan to list locks. Otherwise locks work.",
+      "not-allowed": "Grant the Redis user +scan to list locks. Locking works without it.",
       "not-supported": cure,
       unknown: cure,
     });

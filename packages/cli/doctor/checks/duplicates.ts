@@ -48,10 +48,10 @@ function checkDuplicate(id: string, feature: string, deliver: Deliver): Check {
         if (!(error instanceof HoldfastError)) throw error;
         return describeFailure(context, feature, error);
       }
-      if (runs === 1) return success(`${feature} skips a duplicate`);
+      if (runs === 1) return success(`${feature} skips duplicates`);
       return problem(
         "error",
-        `with ${feature}, two deliveries ran the work ${runs} times`,
+        `${feature} ran the function ${runs} times for two identical calls, instead of once`,
         `Do not rely on ${feature} with this database. Use Redis 6.2 or newer, or Valkey.`,
       );
     },
@@ -77,7 +77,7 @@ function describeFailure({ database }: Context, feature: string, error: Holdfast
   return {
     status: "not-allowed",
     severity: "warning",
-    found: `${feature} was not checked, since the token or user lacks a right`,
-    cure: `To use ${feature}, allow what docs/guides/stores.md and docs/guides/cron.md list.`,
+    found: `${feature} was not checked because the token or user lacks a permission`,
+    cure: `To use ${feature}, grant the permissions listed in docs/guides/stores.md and docs/guides/cron.md.`,
   };
 }

@@ -26,8 +26,8 @@ export const handOver: Check = {
     const requests = rounds.reduce((sum, { count }) => sum + count, 0) / rounds.length;
     const handOverRequests = Number((requests - free.count).toFixed(1));
     return success(
-      `a free lock: ${free.ms.toFixed(1)} ms and ${free.count} requests; ` +
-        `one handed over: ${handOverMs.toFixed(1)} ms after the release, and ${handOverRequests} requests`,
+      `uncontended lock: ${free.ms.toFixed(1)} ms and ${free.count} requests; ` +
+        `handoff to a waiter: ${handOverMs.toFixed(1)} ms after release and ${handOverRequests} requests`,
       {
         freeMs: Number(free.ms.toFixed(2)),
         freeRequests: free.count,
@@ -53,7 +53,7 @@ export const cost: Check = {
     const { count: freeCommands } = await two.free();
     const handOverCommands = (await two.handOver()).count - freeCommands;
     return success(
-      `1,000 free locks: ${price(freeCommands)}; 1,000 handed over: ${price(handOverCommands)} (Upstash, pay as you go)`,
+      `1,000 uncontended locks: ${price(freeCommands)}; 1,000 handoffs to a waiter: ${price(handOverCommands)} (Upstash pay-as-you-go pricing)`,
       { freeCommands, handOverCommands },
     );
   },

@@ -71,14 +71,14 @@ async function findFault(
   if (outcome === "0")
     return problem(
       "error",
-      `RESTORE accepts the dump of ${what}, but creates something else`,
-      "Use Redis 6.2 or newer, or Valkey, or deny the user RESTORE: locks work without it, but not with a wrong one.",
+      `RESTORE accepts the dump of ${what}, but restores it incorrectly`,
+      "Use Redis 6.2 or newer, or Valkey, or deny RESTORE to the user. Locks work without it, but not if it's faulty.",
     );
   return refused(
     context.namespace,
     "warning",
     outcome,
-    { "not-allowed": "Allow the user +restore." },
-    "Locks work without it, but a script that is stopped midway may leave a key that never expires.",
+    { "not-allowed": "Grant the Redis user +restore." },
+    "Locks work without RESTORE, but an interrupted script may leave a key that never expires.",
   );
 }

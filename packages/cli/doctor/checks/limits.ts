@@ -38,7 +38,7 @@ export const requestSize: Check = {
       }
       return tooLarge(passed, size, error);
     }
-    return success(`${inWords(passed)} and more`, { bytes: passed });
+    return success(`at least ${inWords(passed)}`, { bytes: passed });
   },
 };
 
@@ -46,8 +46,8 @@ function tooLarge(passed: number, size: number, error: string): Finding {
   return {
     status: TOO_LARGE.test(error) ? "problem" : "unknown",
     severity: passed > 0 ? "none" : "warning",
-    found: `${passed > 0 ? `${inWords(passed)} passed, ` : ""}${inWords(size)} did not: ${error}`,
-    cure: "Only requests for about a hundred locks with long names need more.",
+    found: `${passed > 0 ? `${inWords(passed)} succeeded, ` : ""}${inWords(size)} failed: ${error}`,
+    cure: "This only affects requests for about 100 locks with long names.",
     data: { bytes: passed },
   };
 }
@@ -85,14 +85,14 @@ export const scriptLimit: Check = {
   async run(context) {
     if (!context.scriptLimit)
       return notTried(
-        "only on request, as it blocks the database",
-        "Use --script-limit with a database that is not in use.",
+        "skipped by default because it blocks the database",
+        "Use --script-limit while the database is idle.",
       );
     const others = Number((await readInfo(context.database, "stats"))?.get("instantaneous_ops_per_sec") ?? 0);
     if (others > BUSY_SERVER)
       return notTried(
-        `other clients send ${others} commands per second`,
-        "Repeat this when the database is idle.",
+        `other clients are sending ${others} commands per second`,
+        "Run this check again when the database is idle.",
       );
     return findLimit(context);
   },
@@ -124,15 +124,15 @@ async function findLimit(context: Context): Promise<Finding> {
     n *= Math.min(ranMs < SMALL_STEPS_MS ? 2 : 1.3, MAX_SCRIPT_MS / Math.max(tookMs, 1));
     await sleep(systemClock, tookMs);
   }
-  return success(`one of about ${ranMs} ms ran to its end; longer ones were not tried`, { ranMs });
+  return success(`a script ran to completion in about ${ranMs} ms; longer scripts were not tried`, { ranMs });
 }
 
 function stopped({ namespace }: Context, ranMs: number, stoppedMs: number, error: string): Finding {
   if (classifyRefusal(error) !== "unknown") return refused(namespace, "warning", error);
   const data = { ranMs, stoppedMs, error };
-  const found = `one of about ${ranMs} ms ran, one was stopped after ${stoppedMs} ms: ${error}`;
+  const found = `a script of about ${ranMs} ms completed, but another was stopped after ${stoppedMs} ms: ${error}`;
   if (ranMs >= ENOUGH_MS) return success(found, data);
-  const cure = "Raise the server's limit: under load a script of a lock may take longer than usual.";
+  const cure = "Raise the server's script time limit. Lock scripts may take longer than usual under load.";
   return problem("warning", found, cure, data);
 }
 

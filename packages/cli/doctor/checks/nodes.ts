@@ -14,12 +14,12 @@ export const replicas: Check = {
     const { database } = context;
     const role = (await readInfo(database, "replication"))?.get("role");
     if (role !== undefined && role !== "master")
-      return problem("error", "this server is a read-only replica", "Use the URL of the primary.");
+      return problem("error", "this server is a read-only replica", "Use the primary's URL.");
     if (await usesPool(context))
       return problem(
         "warning",
-        "the commands of one request use several connections, so WAIT proves nothing",
-        "Do not use acks with this endpoint.",
+        "commands in one request use different connections, so WAIT can't confirm replication",
+        "Do not use the acks option with this endpoint.",
       );
     const write = ["SET", context.key("replicated"), "1", "PX", "10000"];
     const wait = ["WAIT", ALL, String(WAIT_MS)];
@@ -33,15 +33,15 @@ export const replicas: Check = {
 function judge(context: Context, written: Answer | undefined, waited: Answer | undefined): Finding {
   if (written && "error" in written) return refused(context.namespace, "warning", written.error);
   if (!waited || "error" in waited)
-    return refused(context.namespace, "none", waited?.error ?? "no answer to WAIT", {
-      "not-allowed": "Allow the user +wait, if you want to use acks.",
-      "not-supported": "Do not use acks.",
+    return refused(context.namespace, "none", waited?.error ?? "no response to WAIT", {
+      "not-allowed": "Grant the Redis user +wait if you want to use the acks option.",
+      "not-supported": "Do not use the acks option.",
     });
   const count = Number(waited.result);
   if (!Number.isSafeInteger(count))
-    return { status: "unknown", severity: "warning", found: "WAIT returns no number" };
-  if (count === 0) return success("no replica has acknowledged a write; do not use acks", { replicas: 0 });
-  return success(`${count} acknowledged a write; acks can require up to ${count}`, { replicas: count });
+    return { status: "unknown", severity: "warning", found: "WAIT did not return a number" };
+  if (count === 0) return success("no replica acknowledged a write; don't set acks", { replicas: 0 });
+  return success(`${count} replica(s) acknowledged a write; acks can be up to ${count}`, { replicas: count });
 }
 
 /**
@@ -72,7 +72,7 @@ export const slots: Check = {
       (_, i) => `${context.namespace}:{${context.name(`slot-${i}`)}}`,
     );
     const together = await evaluate(context, "return 1", keys);
-    if (!("error" in together)) return success("one script may use the keys of several locks");
+    if (!("error" in together)) return success("one script can access multiple locks' keys");
     if (!/^(?:CROSSSLOT|MOVED)|slot/i.test(together.error))
       return refused(context.namespace, "error", together.error);
 
@@ -80,9 +80,9 @@ export const slots: Check = {
     if (alone.some((answer) => "error" in answer && /^(?:MOVED|ASK) /.test(answer.error)))
       return problem(
         "error",
-        "one server of a Redis Cluster, which has only a part of the locks",
+        "this is one node of a Redis Cluster, so it holds only some of the locks",
         "Connect with a cluster client: ioredisStore(new Cluster(nodes)).",
       );
-    return success("one endpoint with several slots, so each lock needs its own request", { divided: true });
+    return success("one endpoint with multiple hash slots, so each lock needs its own request", { divided: true });
   },
 };

@@ -8,10 +8,10 @@ export const readRegions: Check = {
   id: "read-regions",
   optional: true,
   async run({ database }) {
-    const found = "locks use the primary; your own reads under a lock may come from a replica that is behind";
+    const found = "locks use the primary; your own reads under a lock may come from a lagging replica";
     const cure =
       database.over === "REST"
-        ? "Use locks.update, or read with the @upstash/redis client that you gave to upstashStore(redis)."
+        ? "Use locks.update, or read with the @upstash/redis client that you passed to upstashStore(redis)."
         : "Use locks.update, or read from the primary.";
     return { ...success(found), cure };
   },

@@ -19,11 +19,11 @@ export const scriptErrors: Check = {
   needsConnection: true,
   async run(context) {
     const form = readResult(await evaluate(context, SCRIPT, [context.key("failing")]));
-    if (form === "error") return success("scripts can tell an error from a value");
+    if (form === "error") return success("scripts can distinguish errors from values");
     return problem(
       "error",
       `redis.pcall returns an error as a plain ${form}`,
-      "Use Redis 6.2 or newer, or Valkey: here a failed read or write can pass for a success.",
+      "Use Redis 6.2 or newer, or Valkey. On this server, a failed read or write can look like a success.",
     );
   },
 };

@@ -17,7 +17,7 @@ const NEEDS = [
   {
     kB: 1400,
     severity: "warning",
-    cure: "Keep transactions well below 1,000 writes, and acquireAll well below 100 names.",
+    cure: "Keep transactions well below 1,000 writes, and acquireAll well below 100 locks.",
   },
   { kB: 2500, severity: "warning", cure: "Keep transactions well below 1,000 writes." },
 ] as const;
@@ -40,6 +40,6 @@ export const scriptMemory: Check = {
         });
       bytes = kB * 1000;
     }
-    return success(`${bytes / 1_000_000} MB and more, which the largest script needs`, { bytes });
+    return success(`at least ${bytes / 1_000_000} MB, enough for the largest script`, { bytes });
   },
 };

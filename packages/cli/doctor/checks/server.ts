@@ -26,9 +26,9 @@ export const connection: Check = {
       // A permission error still proves the server responds. Another check reports it.
       if ("error" in answer && !answer.error.startsWith("NOPERM"))
         return refused(context.namespace, "error", answer.error, {
-          "not-allowed": "Check the token or password: copy it again from where the database is managed.",
-          "not-supported": "Check the URL: it must end with the host.",
-          unknown: "Check the URL: it must be that of a Redis REST endpoint, not of a web page or a console.",
+          "not-allowed": "Check the token or password: copy it again from your database's console.",
+          "not-supported": "Check the URL: it must have nothing after the host.",
+          unknown: "Check the URL: it must point to a Redis REST endpoint, not a web page or console.",
         });
     }
     const info = await readInfo(database, "server");
@@ -37,7 +37,7 @@ export const connection: Check = {
       : info?.get("redis_version") && `Redis ${info.get("redis_version")}`;
     // The first sample includes connection setup.
     const roundTripMs = Math.min(...times.slice(1));
-    const finding = success(`${server ?? "a Redis server"}, ${roundTripMs.toFixed(1)} ms away`, {
+    const finding = success(`${server ?? "a Redis server"}, ${roundTripMs.toFixed(1)} ms round trip`, {
       roundTripMs: Number(roundTripMs.toFixed(2)),
       ...(server && { server }),
     });
@@ -71,13 +71,13 @@ export const clock: Check = {
       const received = Date.now();
       if ("error" in answer)
         return refused(context.namespace, "error", answer.error, {
-          "not-allowed": "Allow the user +time.",
-          "not-supported": "Use a server with TIME, which leases need.",
+          "not-allowed": "Grant the Redis user +time.",
+          "not-supported": "Use a server that supports the TIME command. Leases require it.",
         });
       const [seconds, micros] = (answer.result as unknown[]).map(Number);
       const server = (seconds ?? Number.NaN) * 1000 + (micros ?? Number.NaN) / 1000;
       if (!Number.isFinite(server))
-        return problem("error", "TIME returns no time", "Connect to the server itself.");
+        return problem("error", "TIME did not return a valid time", "Connect directly to the server.");
       const roundTripMs = received - sent;
       if (roundTripMs < best.roundTripMs)
         best = { roundTripMs, aheadMs: Math.round(server - (sent + received) / 2) };
@@ -86,11 +86,11 @@ export const clock: Check = {
     const data = { serverAheadMs: aheadMs, uncertainMs: Math.ceil(roundTripMs / 2) + 1 };
     const apart = Math.abs(aheadMs);
     if (apart <= MAX_SKEW_MS)
-      return success(`within ${Math.max(apart, data.uncertainMs)} ms of this machine's`, data);
+      return success(`within ${Math.max(apart, data.uncertainMs)} ms of this machine's clock`, data);
     return problem(
       "warning",
-      `${(apart / 1000).toFixed(1)} s ${aheadMs > 0 ? "ahead of" : "behind"} this machine's`,
-      "Correct the wrong clock (NTP). Locks are not affected, but jobs may get the wrong occurrence.",
+      `${(apart / 1000).toFixed(1)} s ${aheadMs > 0 ? "ahead of" : "behind"} this machine's clock`,
+      "Sync the incorrect clock (NTP). Locks aren't affected, but a job may be matched to the wrong scheduled time.",
       data,
     );
   },
@@ -105,13 +105,13 @@ export const eviction: Check = {
     const policy = info?.get("maxmemory_policy") ?? (await configured("maxmemory-policy"));
     const limit = info?.get("maxmemory") ?? (await configured("maxmemory"));
     if (typeof policy !== "string") return hidden(policy, database.host);
-    if (policy === "noeviction") return success("never: noeviction", { policy });
+    if (policy === "noeviction") return success("keys are never evicted (noeviction)", { policy });
     const limited = limit !== "0";
     return problem(
       limited ? "error" : "warning",
       limited
-        ? `${policy}: a lock may be deleted while it is held`
-        : `${policy}, without a memory limit so far: nothing is deleted`,
+        ? `${policy}: a lock may be evicted while it is held`
+        : `${policy}, but no memory limit is set yet, so nothing is evicted`,
       "Set maxmemory-policy to noeviction, or use a separate database for locks.",
       { policy, limited },
     );
@@ -120,7 +120,7 @@ export const eviction: Check = {
       const answer = await database.ask(["CONFIG", "GET", name]);
       if ("error" in answer) return answer;
       const value = Array.isArray(answer.result) ? answer.result[1] : undefined;
-      return typeof value === "string" ? value : { error: "the server does not return it" };
+      return typeof value === "string" ? value : { error: "the server doesn't report this setting" };
     }
   },
 };
@@ -128,7 +128,7 @@ export const eviction: Check = {
 function hidden({ error }: { readonly error: string }, host: string): Finding {
   const where =
     host === "Upstash"
-      ? "Check the console: under Configuration, Eviction must be off."
-      : "Ask the server's operator: maxmemory-policy must be noeviction.";
+      ? "Check the Upstash console: under Configuration, Eviction must be off."
+      : "Ask the server's administrator to confirm that maxmemory-policy is noeviction.";
   return { status: classifyRefusal(error), severity: "warning", found: error, cure: where };
 }
