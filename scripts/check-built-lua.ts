@@ -11,7 +11,7 @@ const built = globSync("*.js", { cwd: DIST }).map((file) => readFileSync(join(DI
 const digests = [...generate().values()].join().match(/\b[0-9a-f]{40}\b/g) ?? [];
 if (!digests.every((digest) => built.some((code) => code.includes(digest)))) {
   console.error(
-    "The package in dist/ does not have the Lua on the disk. Run `pnpm build --force` at the root.",
+    "The Lua in dist/ does not match the source files. Run `pnpm build --force` in the repository root.",
   );
   process.exit(1);
 }

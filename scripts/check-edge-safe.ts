@@ -51,9 +51,9 @@ export async function packageProblems(folder: string = ROOT, entries?: readonly 
     .filter(([subpath]) => entries?.includes(subpath) ?? true)
     .map(([, target]) => join(folder, typeof target === "string" ? target : target.import))
     .filter((file) => file.endsWith(".js"));
-  if (files.length === 0) return ["exports no module"];
+  if (files.length === 0) return ["does not export any modules"];
   const missing = files.filter((file) => !existsSync(file));
-  if (missing.length > 0) return missing.map((file) => `${file} is not built: npm run build`);
+  if (missing.length > 0) return missing.map((file) => `${file} is not built: run npm run build`);
 
   const declared = new Set(
     Object.keys({
@@ -64,8 +64,8 @@ export async function packageProblems(folder: string = ROOT, entries?: readonly 
     }),
   );
   return [
-    ...(manifest.sideEffects === false ? [] : ['package.json does not say "sideEffects": false']),
-    ...Object.keys(manifest.dependencies ?? {}).map((name) => `${name} would be installed beside it`),
+    ...(manifest.sideEffects === false ? [] : ['package.json does not set "sideEffects": false']),
+    ...Object.keys(manifest.dependencies ?? {}).map((name) => `${name} would be installed as a dependency`),
     ...(await importProblems(files, declared)),
   ];
 }
@@ -124,7 +124,7 @@ async function importWork(files: string[]): Promise<string[]> {
         ({ init }) => init && !/^(Class|Function|Arrow\w+|Array)Expression$|Literal$/.test(init.type),
       ),
   );
-  return first ? [`does work when imported: ${code.slice(first.start, first.start + 300)}`] : [];
+  return first ? [`runs code on import: ${code.slice(first.start, first.start + 300)}`] : [];
 }
 
 const exported = (files: readonly string[]) =>

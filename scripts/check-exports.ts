@@ -76,7 +76,7 @@ if (process.argv[1] === import.meta.filename) {
   const surface = currentSurface();
   if (process.argv.includes("--update")) writeFileSync(REVIEWED, surface);
   const differences = changes(readFileSync(REVIEWED, "utf8"), surface);
-  console.log(differences.length > 0 ? "FAILED: the public names differ from the reviewed ones" : "ok");
+  console.log(differences.length > 0 ? "FAILED: the public exports differ from the reviewed list" : "ok");
   for (const line of differences) console.log(`  ${line}`);
   if (differences.length > 0) {
     console.log("  To accept these changes: npm run check:exports -- --update");

@@ -24,7 +24,7 @@ const PAGE = "docs/concepts/costs.md";
 const PAGE_TOLERANCE = 0.05;
 
 function check(what: string, size: number, max: number): void {
-  console.log(`${size > max ? "FAILED" : "ok"}: ${what}: ${size} bytes of ${max}`);
+  console.log(`${size > max ? "FAILED" : "ok"}: ${what}: ${size} bytes (limit: ${max})`);
   if (size > max) process.exitCode = 1;
 }
 

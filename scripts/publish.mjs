@@ -15,7 +15,7 @@ const [tag = "", address = "", ...forNpm] = argv.slice(2);
 
 // The `prepublishOnly` script. Versions can't be republished, so broken links would stay on npm.
 if (tag === "--check") {
-  if (!manifest.repository) refuse("npm needs the address of the repository for the links in the README.");
+  if (!manifest.repository) refuse("The repository URL is required for the README's links on npm.");
   exit();
 }
 
@@ -24,7 +24,7 @@ const repository = address.replace(/(\.git)?\/*$/, "");
 if (tag !== `v${manifest.version}`)
   refuse(`The tag is ${tag || "missing"}, but package.json has version ${manifest.version}.`);
 if (!/^https:\/\/[\w.-]+\/[\w.-]+\/[\w.-]+$/.test(repository))
-  refuse("The second argument must be the https address of the repository, for the links on npm.");
+  refuse("The second argument must be the repository's HTTPS URL, which is used for the links on npm.");
 
 // A published fork links to its own repository.
 const links = {

@@ -32,38 +32,38 @@ const HEAD_START_MS = 500;
 class Skipped extends Error {}
 
 const CHECKS: Record<string, (scene: Scene) => Promise<void>> = {
-  "the service and its database answer": async ({ get }) => void (await get("/healthz")),
-  "the API describes itself": async ({ get }) => {
+  "the service and its database respond": async ({ get }) => void (await get("/healthz")),
+  "the OpenAPI document is served": async ({ get }) => {
     const { json } = await get("/openapi.json");
-    expectThat(/^3\.1/.test(json.openapi), "no OpenAPI 3.1");
-    expectThat(json.paths?.["/v1/locks/{name}/acquire"] !== undefined, "without the locks");
+    expectThat(/^3\.1/.test(json.openapi), "the document is not OpenAPI 3.1");
+    expectThat(json.paths?.["/v1/locks/{name}/acquire"] !== undefined, "the acquire route is missing");
   },
-  "a wrong key is refused": async ({ get }) => {
+  "an invalid key is rejected": async ({ get }) => {
     const { json } = await get("/v1/me", 401, "smoke-test-with-a-key-that-is-wrong");
-    expectThat(json.code === "unauthorized", `with the code ${json.code}`);
+    expectThat(json.code === "unauthorized", `unexpected error code ${json.code}`);
   },
   "the key can acquire locks": async (scene) => {
     const { json } = await scene.get("/v1/me");
     scene.scopes = json.scopes;
     scene.name = `${json.prefixes[0]}smoke-${randomUUID()}`;
-    expectThat(json.scopes.includes("locks:acquire"), "it lacks the scope locks:acquire");
+    expectThat(json.scopes.includes("locks:acquire"), "the key lacks the scope locks:acquire");
   },
   "a lock can be acquired": async (scene) => {
     scene.lease = await scene.client.acquire(scene.name, { ttlMs: TTL_MS });
-    expectThat(Number.isSafeInteger(scene.lease.fence), "without a fencing token");
+    expectThat(Number.isSafeInteger(scene.lease.fence), "the lease has no fencing token");
   },
   "a held lock is not granted again": async ({ client, name }) => {
     expectThat((await client.tryAcquire(name)) === null, "there are two holders");
   },
   "the lease can be extended": async (scene) => {
     const remainingMs = await held(scene).extend(2 * TTL_MS);
-    expectThat(remainingMs > TTL_MS, `only ${remainingMs} ms`);
+    expectThat(remainingMs > TTL_MS, `only ${remainingMs} ms remain`);
   },
   "the lock can be inspected": async (scene) => {
     if (!scene.scopes.includes("locks:read")) throw new Skipped("the key lacks the scope locks:read");
     const { json, text } = await scene.get(`/v1/locks/${encodeURIComponent(scene.name)}`);
-    expectThat(json.held === true, "it is not shown as held");
-    expectThat(!text.includes(held(scene).toJSON().owner), "the answer contains the owner's secret");
+    expectThat(json.held === true, "the lock is not shown as held");
+    expectThat(!text.includes(held(scene).toJSON().owner), "the response contains the owner's secret");
   },
   "a waiter gets the lock when it is released": async (scene) => {
     const before = held(scene);
@@ -74,16 +74,16 @@ const CHECKS: Record<string, (scene: Scene) => Promise<void>> = {
     scene.lease = await waiting;
     expectThat(scene.lease.fence > before.fence, "the fencing token did not increase");
   },
-  "a wait can be cancelled": async ({ client, name }) => {
+  "a wait can be canceled": async ({ client, name }) => {
     const signal = AbortSignal.timeout(HEAD_START_MS);
     const outcome = await client
       .acquire(name, { waitMs: TTL_MS, signal })
       .catch((error: Error) => error.name);
-    expectThat(outcome === "TimeoutError", "it goes on");
+    expectThat(outcome === "TimeoutError", "the wait was not canceled");
   },
   "the lock can be released": async (scene) => {
     const outcome = await held(scene).release();
-    expectThat(outcome === "released", `with the outcome ${outcome}`);
+    expectThat(outcome === "released", `unexpected outcome ${outcome}`);
     scene.lease = undefined;
   },
   "the history contains these events": async (scene) => {
@@ -93,7 +93,7 @@ const CHECKS: Record<string, (scene: Scene) => Promise<void>> = {
       if (json.events.some(({ type }: { type: string }) => type === "released")) return;
       await sleep(HEAD_START_MS);
     }
-    throw new Skipped("it is empty; the history may be turned off");
+    throw new Skipped("no release was recorded; the history may be disabled");
   },
 };
 

@@ -43,12 +43,12 @@ async function start({ gatewayPort, workerPort, once }: StartOptions, ending: Ab
   print(`
   gateway  ${gateway.url}  Upstash's REST protocol
   database ${gateway.database.replace(`${process.cwd()}/`, "")}
-  service  ${service.url}  locks over HTTP, as holdfast serve has it
+  service  ${service.url}  locks over HTTP, the same as holdfast serve
            ${service.url}/ and /docs: dashboard, API
-  token    ${TOKEN.padEnd(gateway.url.length)}  both take it as the bearer token
+  token    ${TOKEN.padEnd(gateway.url.length)}  bearer token for the gateway and the service
 
-${2 * CLIENTS_EACH_WAY} clients compete for one lock, ${CLIENTS_EACH_WAY} over HTTP and ${CLIENTS_EACH_WAY} with the SDK. Whoever has
-it reads a counter that all share, works a while, and writes it back plus one.
+${2 * CLIENTS_EACH_WAY} clients compete for one lock, ${CLIENTS_EACH_WAY} over HTTP and ${CLIENTS_EACH_WAY} with the SDK. Each holder
+reads a shared counter, works briefly, and writes back the value plus one.
 
 ${GRANT_HEADER}`);
 

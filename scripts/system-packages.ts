@@ -35,25 +35,25 @@ const KNOWN: Readonly<Record<string, SystemPackage>> = {
   chromium: {
     path: chromiumPath,
     bring: () => installOnDebian("chromium"),
-    leftOut: "no test runs in a browser.\nThe same scenarios run in every other runtime.",
+    leftOut: "browser tests do not run.\nThe same scenarios run in every other runtime.",
     install: ["sudo apt-get install chromium", "sudo dnf install chromium", "brew install --cask chromium"],
   },
   "firefox-esr": {
     path: firefoxPath,
     bring: () => installOnDebian("firefox-esr"),
-    leftOut: "no test runs in Firefox.",
+    leftOut: "Firefox tests do not run.",
     install: ["sudo apt-get install firefox-esr", "sudo dnf install firefox", "brew install --cask firefox"],
   },
   "webkit2gtk-driver": {
     path: webKitDriverPath,
     bring: () => installOnDebian("webkit2gtk-driver"),
-    leftOut: "no test runs in WebKit.",
+    leftOut: "WebKit tests do not run.",
     install: ["sudo apt-get install webkit2gtk-driver"],
   },
   xvfb: {
     path: xvfbPath,
     bring: () => installOnDebian("xvfb"),
-    leftOut: "no test runs in WebKit, which needs a display.",
+    leftOut: "WebKit tests, which need a display, do not run.",
     install: ["sudo apt-get install xvfb"],
   },
 };
@@ -91,7 +91,7 @@ function reportMissing(name: string, problem: string): void {
   console.error(`
 ${isCi() ? "FAILED" : "NOT RUN"}: ${name} is not installed, so ${leftOut}
 Reason: ${problem}
-To run them all, install it with your system's command, and start again:
+To run everything, install it with your package manager and try again:
 
   ${install.join("\n  ")}
 `);
@@ -101,7 +101,7 @@ To run them all, install it with your system's command, and start again:
 if (process.argv[1] === import.meta.filename)
   for (const name of process.argv.slice(2)) {
     const known = KNOWN[name];
-    if (!known) throw new Error(`${name} is none of ${Object.keys(KNOWN).join(", ")}`);
+    if (!known) throw new Error(`${name} is not one of ${Object.keys(KNOWN).join(", ")}`);
     if (known.path() !== null) continue;
     try {
       known.bring();

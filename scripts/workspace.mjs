@@ -25,7 +25,7 @@ export function install(need) {
   const isThere = isWhole || (need === "build" && existsSync(join(ROOT, "scripts/node_modules/tsx")));
   // pnpm already updates the installation before running a script.
   if (isThere && env.npm_config_user_agent?.startsWith("pnpm/")) return;
-  if (!isThere) console.error(`Installing what the ${need} needs, once`);
+  if (!isThere) console.error(`Installing ${need} dependencies (first run only)`);
   // Don't inherit npm settings such as --global, --dry-run, and --omit.
   const inherited = Object.entries(env).filter(([name]) => !/^npm_(?!config_(cache|registry))/i.test(name));
   const pnpm = ["--yes", "--prefer-offline", packageManager, "--reporter=append-only"];
@@ -41,7 +41,7 @@ export function install(need) {
       shell: platform === "win32",
     },
   );
-  if (status !== 0) fail(`pnpm could not install: ${error?.message ?? `\n${stdout}${stderr}`}`);
+  if (status !== 0) fail(`pnpm install failed: ${error?.message ?? `\n${stdout}${stderr}`}`);
 }
 
 /**
@@ -53,7 +53,7 @@ export function install(need) {
 export function run(program, ...args) {
   const shell = platform === "win32" && program !== execPath;
   const { status, error } = spawnSync(program, args, { cwd: ROOT, stdio: "inherit", shell });
-  if (error) fail(`${program} did not start: ${error.message}`);
+  if (error) fail(`${program} failed to start: ${error.message}`);
   if (status !== 0) exit(status ?? 1);
 }
 

@@ -6,7 +6,7 @@ import { startGateway } from "holdfast/gateway";
 
 // Git ignores .dev.vars, so a fresh clone doesn't have one.
 if (!existsSync(".dev.vars")) {
-  console.error("There is no .dev.vars. Copy .dev.vars.example to it, and fill in HOLDFAST_API_KEY.");
+  console.error(".dev.vars is missing. Copy .dev.vars.example to .dev.vars and set HOLDFAST_API_KEY.");
   process.exit(1);
 }
 const settings = readFileSync(".dev.vars", "utf8");
@@ -30,6 +30,6 @@ async function startDatabase(port, token) {
     return await startGateway({ port, tokens: token });
   } catch (error) {
     if (error.code !== "EADDRINUSE") throw error;
-    console.log(`Port ${port} is in use, so the Worker uses the database that runs there.`);
+    console.log(`Port ${port} is in use, so the Worker will use the database already running on it.`);
   }
 }

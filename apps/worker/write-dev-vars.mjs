@@ -7,4 +7,4 @@ if (!existsSync(".dev.vars")) {
   const settings = readFileSync(".dev.vars.example", "utf8").replace(/^HOLDFAST_API_KEY=$/m, key);
   writeFileSync(".dev.vars", settings, { mode: 0o600 });
 }
-console.log("Sign in to the dashboard with HOLDFAST_API_KEY of apps/worker/.dev.vars.");
+console.log("Sign in to the dashboard with the HOLDFAST_API_KEY in apps/worker/.dev.vars.");

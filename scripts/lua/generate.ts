@@ -7,7 +7,7 @@ import { createLinker } from "./link.ts";
 import { camelCase, joinParts, type Piece } from "./pieces.ts";
 import { FOLDERS, listScripts, type ReadFile, readFile, SDK } from "./sources.ts";
 
-const HEADER = "// Made from ../lua/**/*.lua before each build and each run of tests. Do not edit.\n";
+const HEADER = "// Generated from ../lua/**/*.lua before each build and test run. Do not edit.\n";
 
 /** `writeScripts` sets this variable, and Vitest's workers inherit it. */
 const IS_LINKED = "VITEST_LUA_IS_LINKED";

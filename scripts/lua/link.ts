@@ -125,7 +125,7 @@ function readModules(read: ReadFile): Statement[] {
   function add(module: string, requiredVia: readonly string[]): void {
     if (modules.has(module)) return;
     if (requiredVia.includes(module))
-      throw new Error(`Lua modules require each other: ${[...requiredVia, module].join(" -> ")}`);
+      throw new Error(`Circular require between Lua modules: ${[...requiredVia, module].join(" -> ")}`);
     const path = pathOfModule(module);
     const { required, statements } = parse(path, read(path), module);
     for (const other of required) add(other, [...requiredVia, module]);

@@ -73,7 +73,7 @@ function parseAnew(path: string, lua: string, module: string | undefined): LuaFi
     const defines = targets.flatMap((target) => (typeof target?.by === "object" ? [target.by] : []));
     if (defines.length === 0 || defines.some((name) => name.module !== module))
       throw new Error(
-        `line ${words[0]?.line}: a module may only define its own names at its top. Move this into a function.`,
+        `line ${words[0]?.line}: top-level code may only define the module's own names. Move this into a function.`,
       );
     // The linker stores these names in a table, so uninitialized names need no declaration.
     if (node.type === "LocalStatement" && node.init.length === 0) return { path, words: [], defines };

@@ -58,7 +58,7 @@ export function pathOfModule(name: string): string {
   const folder = FOLDERS[prefix];
   if (!folder || !file)
     throw new Error(
-      `require('${name}'): write '<room>.<file>', with one of ${Object.keys(FOLDERS).join(", ")}.`,
+      `require('${name}'): use '<prefix>.<file>', where the prefix is one of ${Object.keys(FOLDERS).join(", ")}.`,
     );
   return `${folder}lua/lib/${file}.lua`;
 }

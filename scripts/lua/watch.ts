@@ -14,7 +14,7 @@ export function watchScripts(): void {
     } catch (error) {
       console.error(String(error));
       // Write invalid code so Wrangler holds requests instead of serving stale Lua.
-      writeFileSync(scriptsOfLocks, `The Lua does not link. ${error}\n`);
+      writeFileSync(scriptsOfLocks, `Failed to link the Lua scripts. ${error}\n`);
     }
   });
 }

@@ -93,7 +93,7 @@ async function pack(name: string, paths: Readonly<Record<string, string>>): Prom
   const manifest = {
     name: `@holdfast/${name}`,
     version,
-    description: "Another name for a part of the package holdfast.",
+    description: "An alias for part of the holdfast package.",
     license,
     type: "module",
     sideEffects: false,

@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import type { Plugin } from "rolldown";
 
 const INTRODUCTION =
-  "Holdfast installs no dependency. Its files contain code of these libraries, whose licences follow the list.";
+  "Holdfast doesn't install any dependencies. It bundles code from these libraries, whose licenses follow the list.";
 const SEPARATOR = `\n\n${"-".repeat(80)}\n`;
 
 /** Collects the licenses that must ship with bundled libraries. Every bundler must use the plugin. */
@@ -45,6 +45,6 @@ function notice(folder: string): [title: string, licence: string] {
   const file = readdirSync(folder).find((entry) => /^licen[cs]e/i.test(entry));
   const licence = file
     ? readFileSync(join(folder, file), "utf8").trim()
-    : `Its package names this licence, but has no file with its text: https://www.npmjs.com/package/${name}`;
+    : `The package declares this license but doesn't include a license file: https://www.npmjs.com/package/${name}`;
   return [`${name} ${version} (${license})`, licence];
 }

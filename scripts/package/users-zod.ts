@@ -3,8 +3,8 @@ import type { Plugin } from "rolldown";
 const CHECKED = "\0checked-zod";
 
 const TOO_OLD =
-  "holdfast/hono and holdfast/protocol need zod 4, but this project has an older one. Install zod@4, or run the lock " +
-  "service on its own with `npx holdfast serve`, which needs no zod.";
+  "holdfast/hono and holdfast/protocol need zod 4, but an older version is installed. Install zod@4, or run the lock " +
+  "service on its own with `npx holdfast serve`, which doesn't need zod.";
 
 /**
  * Adds a version check to entry points that use the user's zod. A range in package.json would block installation in

@@ -20,13 +20,13 @@ export function installFromConda(server: string, home: string): string {
   if (!isComplete(folder, server)) {
     const installer = findCondaInstaller();
     if (installer === undefined)
-      throw new Error("there is no micromamba, which installs it from conda-forge");
+      throw new Error("micromamba was not found, so the server can't be installed from conda-forge");
     rmSync(folder, { recursive: true, force: true });
     const create = ["create", "--yes", "--quiet", "--prefix", folder, "--override-channels"];
     const { status, stdout, stderr } = spawnSync(installer, [...create, "--channel", "conda-forge", server], {
       encoding: "utf8",
     });
-    if (status !== 0) throw new Error(`${installer} did not install ${server}: ${stderr || stdout}`);
+    if (status !== 0) throw new Error(`${installer} failed to install ${server}: ${stderr || stdout}`);
   }
   return join(folder, "bin");
 }

@@ -15,7 +15,7 @@ export function unpackFromDebian(home: string): string {
   const folder = join(home, "debian");
   const launcher = join(folder, "launcher/redis-server");
   if (existsSync(launcher)) return dirname(launcher);
-  if (findProgram("apt-get") === null) throw new Error("there is no apt-get, which downloads Debian's");
+  if (findProgram("apt-get") === null) throw new Error("can't download the Debian package: apt-get was not found");
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(dirname(launcher), { recursive: true });
   unpackPackages(["redis-server", "redis-tools"], folder);
@@ -56,7 +56,7 @@ function unpackPackages(names: readonly string[], folder: string): void {
  */
 export function installOnDebian(name: string): void {
   if (process.getuid?.() !== 0 || findProgram("apt-get") === null)
-    throw new Error("this is not root on Debian, so nothing was installed");
+    throw new Error("automatic installation requires root on Debian, so nothing was installed");
   console.error(`${name} is missing; installing it with apt-get`);
   runOrThrow("apt-get", ["-qq", "update"]);
   runOrThrow("apt-get", ["-qq", "install", "--yes", "--no-install-recommends", name]);

@@ -5,7 +5,7 @@ import { bringRedisServer } from "../programs/redis-server.ts";
 // it. If that fails, the gateway runs Valkey as WebAssembly.
 
 if (!process.env.HOLDFAST_REDIS_SERVER && redisServerPath() === null) {
-  process.stderr.write("Installing a Redis server, once\n");
+  process.stderr.write("Installing a Redis server (first run only)\n");
   try {
     bringRedisServer();
   } catch (error) {

@@ -20,8 +20,8 @@ function grantColumns(place: string, client: string, fence: string, waited: stri
 export function faultsOf(result: Result): string[] {
   const { grants, expected, overlaps, fencesRise, counter } = result;
   const faults: string[] = [];
-  if (grants.length !== expected) faults.push(`there were ${grants.length} grants instead of ${expected}`);
-  if (overlaps > 0) faults.push(`two clients held the lock at once, ${overlaps} times`);
+  if (grants.length !== expected) faults.push(`the lock was granted ${grants.length} times instead of ${expected}`);
+  if (overlaps > 0) faults.push(`two clients held the lock concurrently ${overlaps} times`);
   if (!fencesRise) faults.push("a fencing token did not increase");
   if (counter !== expected) faults.push(`the counter shows ${counter} instead of ${expected}`);
   return faults;
@@ -41,7 +41,7 @@ export function resultTable(result: Result): string {
       grants.length === expected,
     ),
     row("overlaps", `${overlaps}`, "", overlaps === 0),
-    row("fences", fencesRise ? "rising" : "NOT rising", "each above all before it", fencesRise),
+    row("fences", fencesRise ? "rising" : "NOT rising", "each token must exceed all earlier ones", fencesRise),
     row(
       "counter",
       `${counter} of ${expected}`,
@@ -54,12 +54,12 @@ export function resultTable(result: Result): string {
       split(ratio(requests - sdkRequests, http), ratio(sdkRequests, sdk)),
     ),
     row(
-      "  of an SDK client",
+      "  per SDK client",
       sdkRequestsByTurn.later.toFixed(1),
-      `${sdkRequestsByTurn.first.toFixed(1)} for its first wait, with its stream`,
+      `${sdkRequestsByTurn.first.toFixed(1)} for the first wait, including its stream`,
     ),
-    row("commands billed", ratio(billedCommands, grants), "per grant, by Upstash's count, with history"),
-    row("median hand-over", ms(median(handOvers)), "from one holder's release to the next one"),
+    row("commands billed", ratio(billedCommands, grants), "per grant at Upstash, including history"),
+    row("median hand-over", ms(median(handOvers)), "from one holder's release to the next holder"),
     row("median wait", medianWait(grants), split(medianWait(http), medianWait(sdk))),
   ].join("\n");
 }
@@ -104,16 +104,16 @@ interface Addresses {
  * example is JavaScript because the user may have Node 20.
  */
 export function nextSteps(addresses: Addresses): string {
-  return `Try it from another terminal. Take a lock over HTTP, look at it, and take it
-again while it is held, which answers 409:
+  return `Try it from another terminal. Acquire a lock over HTTP, inspect it, and try to
+acquire it again while it's held, which returns 409:
 
 ${curlLines(addresses).join("\n")}
 
-The same lock from code. In this folder, so that the import is found:
+Or use a lock from code. Run this in the current folder so the import resolves:
 
 ${sdkCommand(addresses)}
 
-Ctrl-C ends all of it.
+Press Ctrl-C to stop everything.
 `;
 }
 

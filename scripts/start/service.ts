@@ -42,15 +42,15 @@ const PORTS = {
 export const USAGE = `Usage: npm start -- [options]
 
 Starts the gateway and the lock service, lets 20 clients compete for one lock, and
-stays up for you to try it.
+keeps running so you can try it.
 
-  --port <number>         port of the gateway (default 8079,
+  --port <number>         gateway port (default 8079,
                           or HOLDFAST_GATEWAY_PORT)
-  --worker-port <number>  port of the service (default 8787,
+  --worker-port <number>  service port (default 8787,
                           or HOLDFAST_WORKER_PORT)
-  --once                  exit after the contest, with code 0 if its result
+  --once                  exit after the demo, with code 0 if its result
                           was correct
-  --help                  this text
+  --help                  show this help
 `;
 
 /** @throws TypeError naming the invalid option. */
@@ -72,7 +72,7 @@ export function readOptions(args: string[], env: NodeJS.ProcessEnv): StartOption
   };
   const options = { gatewayPort: port("gatewayPort"), workerPort: port("workerPort"), once: values.once };
   if (options.gatewayPort === options.workerPort)
-    throw new TypeError(`The gateway and the worker cannot share port ${options.gatewayPort}.`);
+    throw new TypeError(`The gateway and the service cannot share port ${options.gatewayPort}.`);
   return options;
 }
 
@@ -106,7 +106,7 @@ function whyNot(port: number): Promise<string | undefined> {
     const probe = createServer();
     probe.once("error", ({ code, message }: NodeJS.ErrnoException) =>
       resolve(
-        code === "EADDRINUSE" ? "is taken" : code === "EACCES" ? "needs more rights" : `fails: ${message}`,
+        code === "EADDRINUSE" ? "is in use" : code === "EACCES" ? "needs admin privileges" : `is unusable: ${message}`,
       ),
     );
     probe.listen(port, HOST, () => probe.close(() => resolve(undefined)));

@@ -80,23 +80,23 @@ export const parseOptions = (options: GatewayOptions): Settings => {
     engineTimeoutMs: options.engineTimeoutMs ?? 10_000,
   };
   const { port, tokens, redisUrl, adminToken, latencyMs } = settings;
-  check(Number.isInteger(port) && port >= 0 && port <= 65_535, "port: a whole number from 0 to 65535");
-  check(tokens.length > 0, "tokens: at least one token");
+  check(Number.isInteger(port) && port >= 0 && port <= 65_535, "port: must be an integer from 0 to 65535");
+  check(tokens.length > 0, "tokens: at least one token is required");
   const different = new Set(tokens.map(({ token }) => token));
-  check(different.size === tokens.length, "tokens: the same token is given twice");
+  check(different.size === tokens.length, "tokens: the same token is listed twice");
   for (const { token, access } of tokens) {
-    check(typeof token === "string" && token !== "", "tokens: a token may not be empty");
-    check(access === "full" || access === "read-only", 'tokens: access is "full" or "read-only"');
-    check(token !== adminToken, "adminToken: must differ from the tokens of clients");
+    check(typeof token === "string" && token !== "", "tokens: a token must not be empty");
+    check(access === "full" || access === "read-only", 'tokens: access must be "full" or "read-only"');
+    check(token !== adminToken, "adminToken: must differ from the client tokens");
   }
-  check(adminToken !== "", "adminToken: may not be empty");
+  check(adminToken !== "", "adminToken: must not be empty");
   if (redisUrl !== undefined) {
-    check(/^rediss?:\/\//.test(redisUrl), "redisUrl: starts with redis:// or rediss://");
-    check(settings.redisServer === undefined, "redisServer: not together with redisUrl");
+    check(/^rediss?:\/\//.test(redisUrl), "redisUrl: must start with redis:// or rediss://");
+    check(settings.redisServer === undefined, "redisServer: cannot be used with redisUrl");
   }
-  check(latencyMs >= 0 && Number.isFinite(latencyMs), "latencyMs: zero or more milliseconds");
-  check(latencyMs === 0 || settings.faults, "latencyMs: needs faults: true");
-  check(settings.maxRequestBytes > 0, "maxRequestBytes: more than 0");
-  check(settings.engineTimeoutMs > 0, "engineTimeoutMs: more than 0");
+  check(latencyMs >= 0 && Number.isFinite(latencyMs), "latencyMs: must be a finite number, at least 0");
+  check(latencyMs === 0 || settings.faults, "latencyMs: requires faults: true");
+  check(settings.maxRequestBytes > 0, "maxRequestBytes: must be greater than 0");
+  check(settings.engineTimeoutMs > 0, "engineTimeoutMs: must be greater than 0");
   return settings;
 };

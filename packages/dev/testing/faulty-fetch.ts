@@ -92,9 +92,9 @@ export function faultyFetch(
     requests,
     fail(fault) {
       const left = fault.times ?? 1;
-      if (!(left > 0)) throw new TypeError("times: more than 0");
+      if (!(left > 0)) throw new TypeError("times: must be greater than 0");
       if ("delayMs" in fault && !(fault.delayMs >= 0 && fault.delayMs < 2 ** 31))
-        throw new TypeError("delayMs: 0 or more, and less than 24 days");
+        throw new TypeError("delayMs: must be at least 0 ms and less than 24 days");
       armed.push({ fault, left });
     },
     clear() {

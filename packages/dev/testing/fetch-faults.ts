@@ -68,7 +68,7 @@ export type Send = () => Promise<Response>;
 
 /** Applies a fault to `next`, which sends the request through the remaining faults. */
 export function applyFault(fault: FetchFault, next: Send, clock: Pick<Clock, "setTimeout">): Send {
-  const error = fault.action === "status" ? `answered ${fault.status ?? 503} by a fault` : "";
+  const error = fault.action === "status" ? `HTTP ${fault.status ?? 503} from an injected fault` : "";
   return () => {
     const answers: Response[] = [];
     const execute = async () => {

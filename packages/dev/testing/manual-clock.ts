@@ -73,7 +73,7 @@ export function manualClock(startWallMs: number = DEFAULT_WALL_MS, seed?: number
         : createRandom(seed, "manual clock").bytes,
     async advance(ms) {
       assertDuration(ms);
-      if (advancing) throw new Error("another advance of this clock is still running");
+      if (advancing) throw new Error("a previous advance() call on this clock is still running");
       advancing = true;
       try {
         await fireUntil(time.nowMs + ms);
@@ -95,7 +95,7 @@ export function manualClock(startWallMs: number = DEFAULT_WALL_MS, seed?: number
 }
 
 function assertDuration(ms: number): void {
-  if (!(ms >= 0 && ms < Number.POSITIVE_INFINITY)) throw new RangeError(`${ms} ms cannot pass`);
+  if (!(ms >= 0 && ms < Number.POSITIVE_INFINITY)) throw new RangeError(`invalid duration: ${ms} ms`);
 }
 
 /**

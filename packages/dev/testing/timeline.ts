@@ -49,7 +49,7 @@ export function createTimeline(): Timeline {
       return pending;
     },
     at(atMs, happen) {
-      if (Number.isNaN(atMs)) throw new Error("an event needs a time");
+      if (Number.isNaN(atMs)) throw new Error("an event's time must not be NaN");
       const event: Event = { atMs: Math.max(atMs, nowMs), order: order++, happen };
       planned.push(event);
       pending++;

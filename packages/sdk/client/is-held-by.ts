@@ -40,7 +40,7 @@ export async function isHeldBy(client: Client, name: string, expected: ExpectedH
   checkName(name);
   const { user, fence, issuer } = checkKnown(expected, ["user", "fence", "issuer"], "isHeldBy option");
   if (typeof user !== "string" || user === "")
-    throw invalid("isHeldBy: user must be the text in the claim sub of the user's token.");
+    throw invalid("isHeldBy: user must be a string, the sub claim of the user's token.");
   if (typeof fence !== "number")
     throw invalid("isHeldBy: fence must be a number, the lease's fencing token.");
   const { holders, hasSeveralIssuers } = await internals.transport.call(
@@ -50,7 +50,7 @@ export async function isHeldBy(client: Client, name: string, expected: ExpectedH
   );
   if (hasSeveralIssuers && issuer === undefined)
     throw invalid(
-      "isHeldBy: the service has several issuers, so pass issuer, the claim iss of the user's token.",
+      "isHeldBy: the service has multiple issuers, so set issuer to the iss claim of the user's token.",
     );
   const holder = holders.find((one) => one.fence === fence && one.mode === "exclusive");
   return holder?.user === user && (issuer === undefined || holder.issuer === issuer);

@@ -23,7 +23,7 @@ import { checkIdleOptions, type IdleOptions, whenIdle } from "./page/idle.ts";
 export function keepInPage(lease: Lease, options: IdleOptions = {}): void {
   const { idleMs, onIdle } = checkKnown(options, ["idleMs", "onIdle"], "keepInPage option");
   checkIdleOptions(options);
-  if (typeof lease?.extend !== "function") throw invalid("keepInPage needs a lease, as acquire returns it.");
+  if (typeof lease?.extend !== "function") throw invalid("keepInPage needs a lease returned by acquire.");
   const { keeper, leaseState: state } = outermost(lease);
   if (state.hasEnded) return;
   const isRenewed = state.maxHold !== undefined;

@@ -22,7 +22,7 @@ interface ToWorker {
 
 function checkWebLocks(what: string): void {
   if (typeof navigator !== "object" || !navigator.locks)
-    throw invalid(`${what} needs navigator.locks, which browsers have in secure contexts (https) only.`);
+    throw invalid(`${what} needs navigator.locks, which is only available in secure contexts (HTTPS).`);
 }
 
 interface Reporter {

@@ -49,8 +49,8 @@ export function resolveLocks<Locks extends Mutexes>(
   if ("url" in given || "token" in given)
     return create(className, { store: restStore({ url: given.url, token: given.token }) });
   throw wrongClient(
-    `${className} needs a client of @upstash/redis with a URL and a token, { url, token }, locks, or a store, such as ` +
-      "upstashStore(client) of holdfast/upstash or ioredisStore(client) of holdfast/redis",
+    `${className} needs an @upstash/redis client with a URL and token, { url, token }, locks, or a store, such as ` +
+      "upstashStore(client) from holdfast/upstash or ioredisStore(client) from holdfast/redis",
     source,
   );
 }

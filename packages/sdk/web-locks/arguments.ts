@@ -15,7 +15,7 @@ type Options = Omit<RequestArguments, "name" | "callback">;
 
 /** `rest` holds the arguments after the name: the callback, optionally preceded by options. */
 export function convertArguments(name: unknown, rest: readonly unknown[]): RequestArguments {
-  const converted = convertString(name, "the name of a lock");
+  const converted = convertString(name, "the lock name");
   const options = convertOptions(rest.length > 1 ? rest[0] : undefined);
   const callback = rest.length > 1 ? rest[1] : rest[0];
   if (typeof callback !== "function")
@@ -33,7 +33,7 @@ function convertOptions(options: unknown): Options {
     typeof options !== "object" &&
     typeof options !== "function"
   )
-    throw new TypeError("the options of a lock request must be an object.");
+    throw new TypeError("lock request options must be an object.");
   const members = (options ?? {}) as Record<string, unknown>;
   const ifAvailable = Boolean(members.ifAvailable);
   const mode = convertMode(members.mode);
@@ -70,8 +70,8 @@ function convertString(value: unknown, what: string): string {
 
 /** Runs the spec's checks in order. The request rejects with any error thrown here. */
 export function checkArguments({ name, mode, ifAvailable, steal, signal }: RequestArguments): void {
-  if (name.startsWith(RESERVED)) throw notSupported(`lock names that begin with "${RESERVED}" are reserved.`);
-  if (steal && ifAvailable) throw notSupported("steal and ifAvailable exclude each other.");
+  if (name.startsWith(RESERVED)) throw notSupported(`lock names that start with "${RESERVED}" are reserved.`);
+  if (steal && ifAvailable) throw notSupported("steal and ifAvailable cannot be used together.");
   if (steal && mode !== "exclusive") throw notSupported("only an exclusive lock can be stolen.");
   if (signal && (steal || ifAvailable))
     throw notSupported("a signal cannot be combined with steal or ifAvailable, which do not wait.");
@@ -94,7 +94,7 @@ const RESERVED = "-";
 export function nameInLocks(name: string): string {
   if (name.length > MAX_NAME_LENGTH)
     throw new RangeError(
-      `a lock name has at most ${MAX_NAME_LENGTH} UTF-16 units across machines; this one has ${name.length}.`,
+      `a distributed lock name is limited to ${MAX_NAME_LENGTH} UTF-16 units; this one has ${name.length}.`,
     );
   return name === "" ? RESERVED : name;
 }

@@ -43,16 +43,16 @@ export interface ManagerOptions {
 export function checkManagerOptions(locks: unknown, given: LockManagerOptions = {}): ManagerOptions {
   const below = locks as Partial<LocksBelow> | null | undefined;
   if (typeof below?.readWrite !== "function" || typeof below.list !== "function")
-    throw new TypeError("createLockManager needs locks, such as those of createLocks({ store }).");
+    throw new TypeError("createLockManager needs locks, such as from createLocks({ store }).");
   if (typeof given !== "object" || given === null)
-    throw new TypeError("the options of createLockManager must be an object.");
+    throw new TypeError("createLockManager options must be an object.");
   for (const option of Object.keys(given))
     if (option !== "clientId" && !(option in LIMITS))
-      throw new TypeError(`unknown option ${JSON.stringify(option)} of createLockManager.`);
+      throw new TypeError(`unknown option ${JSON.stringify(option)} for createLockManager.`);
   for (const [option, [min, max]] of Object.entries(LIMITS)) {
     const value = given[option as keyof typeof LIMITS];
     if (value !== undefined && !(Number.isSafeInteger(value) && value >= min && value <= max))
-      throw new RangeError(`${option} must be a whole number of milliseconds from ${min} to ${max}.`);
+      throw new RangeError(`${option} must be an integer from ${min} to ${max} (milliseconds).`);
   }
   const { maxHoldMs = LIMITS.maxHoldMs[1] } = given;
   let { clientId } = given;

@@ -46,7 +46,7 @@ export class Connection implements CommandRunner {
   readonly #pending: Pending[] = [];
   #silence: NodeJS.Timeout | undefined;
   #onReply: ((reply: Reply) => void) | undefined;
-  #ending = "the engine closed the connection before it replied; the command may have run";
+  #ending = "the Redis server closed the connection before it replied; the command may have run";
 
   private constructor(socket: Socket, options?: ConnectionOptions) {
     this.#socket = socket;
@@ -56,7 +56,7 @@ export class Connection implements CommandRunner {
       try {
         reader.read(chunk);
       } catch (error) {
-        this.#ending = `the engine cannot be used: ${(error as Error).message}`;
+        this.#ending = `the Redis server cannot be used: ${(error as Error).message}`;
         socket.destroy();
       }
     });
@@ -78,7 +78,7 @@ export class Connection implements CommandRunner {
     } catch (cause) {
       const { message, code } = cause as NodeJS.ErrnoException;
       // If the host has multiple addresses, the error has only a code.
-      throw new EngineUnavailableError(`the engine cannot be reached: ${message || code}`);
+      throw new EngineUnavailableError(`the Redis server cannot be reached: ${message || code}`);
     }
   }
 
@@ -95,7 +95,7 @@ export class Connection implements CommandRunner {
     return new Promise((resolve, reject) => {
       if (!this.isOpen)
         return reject(
-          new EngineUnavailableError("the engine closed the connection; the command did not run"),
+          new EngineUnavailableError("the Redis server closed the connection; the command did not run"),
         );
       this.#pending.push({ resolve, reject });
       if (this.#pending.length === 1) this.#listen();
@@ -158,7 +158,7 @@ const openSocket = ({ protocol, hostname, port }: URL): Promise<Socket> =>
         ? connectTls({ ...address, ...(isIP(host) === 0 && { servername: host }) })
         : connectTcp(address);
     const deadline = setTimeout(
-      () => socket.destroy(new Error("no answer in 5 seconds")),
+      () => socket.destroy(new Error("no response within 5 seconds")),
       CONNECT_TIMEOUT_MS,
     );
     socket.setNoDelay(true);

@@ -56,7 +56,7 @@ export class EmbeddedValkey {
       return url;
     } catch (error) {
       this.#url = undefined;
-      throw new EngineUnavailableError(`the engine did not start: ${(error as Error).message}`);
+      throw new EngineUnavailableError(`the Redis server failed to start: ${(error as Error).message}`);
     }
   }
 

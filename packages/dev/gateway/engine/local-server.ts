@@ -49,13 +49,13 @@ const unusable = async (path: string): Promise<string | undefined> => {
     const { stdout } = await promisify(execFile)(path, ["--version"]);
     const [, version = "unknown"] = /\bv=(\S+)/.exec(stdout) ?? [];
     if (Number.parseInt(version, 10) >= OLDEST_VERSION) return undefined;
-    return `${path} has version ${version}, and ${OLDEST_VERSION} or newer is needed`;
+    return `${path} is version ${version}, but ${OLDEST_VERSION} or newer is required`;
   } catch (error) {
     const { stderr, signal, message } = error as Error & { stderr?: string; signal?: string };
     // Ctrl-C also kills this version check, which doesn't mean the executable is unusable.
     if (signal === "SIGINT") return undefined;
     // For instance, a library is missing.
-    return `${path} does not run (${stderr?.trim() || message})`;
+    return `${path} failed to run (${stderr?.trim() || message})`;
   }
 };
 
@@ -76,7 +76,7 @@ const startWasmServer = async (): Promise<LocalServer> => {
     const signal = AbortSignal.timeout(BOOT_TIMEOUT_MS);
     const events = ["message", "exit"].map((event) => once(child, event, { signal }));
     const [first] = await Promise.race(events).catch(() => []);
-    if (!first?.port) throw new Error("Valkey as WebAssembly reported no port");
+    if (!first?.port) throw new Error("the WebAssembly build of Valkey did not report its port");
     return {
       url: `redis://127.0.0.1:${first.port}`,
       name: `WebAssembly, ${VALKEY_WASM}`,

@@ -73,7 +73,7 @@ export class ReplyReader {
         return next;
       }
       default:
-        throw new Error("this is no Redis server");
+        throw new Error("the reply is not in the Redis protocol");
     }
   }
 

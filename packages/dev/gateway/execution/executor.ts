@@ -122,7 +122,7 @@ export const readServerFacts = async (engine: CommandEngine): Promise<ServerFact
     engine.own(connection, ["COMMAND"]),
     engine.own(connection, ["INFO", "server"]),
   ]);
-  if (commands instanceof Error) throw new Error(`the engine refused COMMAND: ${commands.message}`);
+  if (commands instanceof Error) throw new Error(`the Redis server rejected COMMAND: ${commands.message}`);
   const version = (engine: string) => new RegExp(`^${engine}_version:(\\S+)`, "m").exec(String(server))?.[1];
   // Valkey also reports the version of Redis that it is compatible with.
   const valkey = version("valkey");

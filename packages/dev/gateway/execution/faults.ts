@@ -121,10 +121,10 @@ export class Faults implements FaultControl {
     this.#demand();
     const { action, times = 1, delayMs = 0, status = 503, afterCalls = 0 } = fault;
     if (!ACTIONS.includes(action)) throw new TypeError(`unknown fault action: ${String(action)}`);
-    if (!(times > 0)) throw new TypeError("times: more than 0");
-    if (!isDelay(delayMs)) throw new TypeError("delayMs: zero or more milliseconds, and less than 24 days");
-    if (!(status >= 200 && status <= 599)) throw new TypeError("status: 200 to 599");
-    if (!(afterCalls >= 0)) throw new TypeError("afterCalls: zero or more");
+    if (!(times > 0)) throw new TypeError("times: must be greater than 0");
+    if (!isDelay(delayMs)) throw new TypeError("delayMs: must be at least 0 ms and less than 24 days");
+    if (!(status >= 200 && status <= 599)) throw new TypeError("status: must be from 200 to 599");
+    if (!(afterCalls >= 0)) throw new TypeError("afterCalls: must be at least 0");
     const armed = { fault, left: times, running: 0 };
     this.#armed.push(armed);
     if (action !== "cut-stream") return;
@@ -138,7 +138,7 @@ export class Faults implements FaultControl {
   latency({ requestMs, replyMs }: { requestMs: number; replyMs: number }): void {
     this.#demand();
     if (![requestMs, replyMs].every(isDelay))
-      throw new TypeError("latency: zero or more milliseconds each way, and less than 24 days");
+      throw new TypeError("latency: requestMs and replyMs must be at least 0 ms and less than 24 days");
     this.requestMs = requestMs;
     this.replyMs = replyMs;
   }
@@ -209,6 +209,6 @@ export class Faults implements FaultControl {
   }
 
   #demand(): void {
-    if (!this.allowed) throw new Error("faults are off: start the gateway with faults: true");
+    if (!this.allowed) throw new Error("fault injection is disabled: start the gateway with faults: true");
   }
 }

@@ -78,7 +78,7 @@ export class Meter {
     // The engine counts a command after it runs, so this INFO appears in the next reading.
     const own = this.#engine.ownCalls;
     const reply = await this.#engine.own(connection, STATS_COMMAND);
-    if (reply instanceof Error) throw new Error(`the engine refused INFO: ${reply.message}`);
+    if (reply instanceof Error) throw new Error(`the Redis server rejected INFO: ${reply.message}`);
     const now = readStats(String(reply));
     const ownBefore = now.runId === this.#seen.runId ? this.#ownSeen : 0;
     this.used.billedCommands += Math.max(0, growth(this.#seen, now) - (own - ownBefore));

@@ -20,7 +20,7 @@ import { RequestProblem } from "./request-problem.ts";
 import { serveStream, streamCommand } from "./streams.ts";
 
 const failure = (error: unknown): Answer => {
-  let [status, text] = [500, "ERR internal error of the gateway"];
+  let [status, text] = [500, "ERR internal gateway error"];
   if (error instanceof RequestProblem) [status, text] = [error.status, error.message];
   if (error instanceof EngineUnavailableError) [status, text] = [503, `ERR ${error.message}`];
   return { status, body: errorBody(text), headers: JSON_TYPE };
@@ -93,11 +93,11 @@ const readFault = ({ command, times, ...rest }: FaultBody): Fault => {
 /** Handles the meter and fault routes. They all return 404 unless an admin token is configured. */
 const answerAdmin = async ({ checkAdminToken, faults, meter }: Parts, call: Call): Promise<Answer> => {
   if (!checkAdminToken)
-    throw new RequestProblem("ERR /admin is off: start the gateway with an admin token", 404);
+    throw new RequestProblem("ERR /admin is disabled: start the gateway with an admin token", 404);
   if (!checkAdminToken(call.incoming.headers.authorization)) throw new RequestProblem("Unauthorized", 401);
   const path = call.target.segments.slice(1).join("/");
   if (path === "faults" && !faults.allowed)
-    throw new RequestProblem("ERR faults are off: start the gateway with faults", 404);
+    throw new RequestProblem("ERR fault injection is disabled: start the gateway with --faults or faults: true", 404);
 
   const route = `${call.incoming.method} ${path}`;
   if (route === "DELETE meter") await meter.reset();
@@ -121,10 +121,10 @@ const replyForm = ({ incoming: { headers } }: AdmittedCall): ReplyForm => {
   const format = String(headers["upstash-response-format"] ?? "json").toLowerCase();
   const base64 = String(headers["upstash-encoding"]).toLowerCase() === "base64";
   if (format !== "json" && format !== "resp2") {
-    throw new RequestProblem("ERR Upstash-Response-Format is json or resp2");
+    throw new RequestProblem("ERR Upstash-Response-Format must be json or resp2");
   }
   if (format === "resp2" && base64) {
-    throw new RequestProblem("ERR Upstash-Encoding: base64 does not go with Upstash-Response-Format: resp2");
+    throw new RequestProblem("ERR Upstash-Encoding: base64 cannot be used with Upstash-Response-Format: resp2");
   }
   return { resp2: format === "resp2", encoding: base64 ? "base64" : "utf8" };
 };

@@ -16,7 +16,7 @@ const argument = (value: unknown): string => {
       if (isLosslessNumber(value)) return value.toString();
       // Clients send null as the string "null", and undefined as a JSON null.
       if (value === null) return "null";
-      throw new RequestProblem("ERR failed to parse command: arguments are strings, numbers or booleans");
+      throw new RequestProblem("ERR failed to parse command: arguments must be strings, numbers, or booleans");
   }
 };
 
@@ -35,7 +35,7 @@ const holdsNumber = (value: unknown): boolean =>
 
 const readCommand = (value: unknown): Command => {
   if (!Array.isArray(value)) {
-    throw new RequestProblem("ERR failed to parse command: a command is a JSON array of strings");
+    throw new RequestProblem("ERR failed to parse command: a command must be a JSON array of strings");
   }
   if (value.length === 0) throw new RequestProblem("ERR empty command");
   return command(value.map(argument));
@@ -77,7 +77,7 @@ export const readBody = (incoming: IncomingMessage, maxBytes: number): Promise<B
     });
     // A client that disconnects gets no response, so this error is never sent.
     incoming.once("close", () => {
-      if (!incoming.readableEnded) reject(new RequestProblem("ERR the request body was cut off"));
+      if (!incoming.readableEnded) reject(new RequestProblem("ERR the request body was truncated"));
     });
   });
 

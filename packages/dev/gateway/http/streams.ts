@@ -23,7 +23,7 @@ const acceptsEvents = (accept: string | undefined): boolean =>
 /** The rest of the path is the channel name, including slashes, because clients don't encode it. */
 const parseChannel = (segments: readonly string[]): string => {
   const channel = segments.map(decodeSegment).join("/");
-  if (channel === "") throw new RequestProblem("ERR the channel is missing: /subscribe/<channel>");
+  if (channel === "") throw new RequestProblem("ERR the channel is missing: use /subscribe/<channel>");
   return channel;
 };
 
@@ -45,7 +45,7 @@ export const serveStream = async (
   const { access, incoming, outgoing, target } = call;
   meter.used.commands++;
   if (!acceptsEvents(incoming.headers.accept))
-    throw new RequestProblem("ERR this endpoint answers with Accept: text/event-stream only");
+    throw new RequestProblem("ERR this endpoint requires the header Accept: text/event-stream");
   if (command[0] === "MONITOR" && access !== "full")
     throw new RequestProblem(
       "NOPERM this user has no permissions to run the 'monitor' command or its subcommand",

@@ -56,7 +56,7 @@ function words(event: HistoryEvent): string {
     case "granted":
       return `granted until ${timeWords(event.until)}${event.fences.map((fence) => ` #${fence}`).join("")}`;
     case "extending":
-      return `extends by ${event.ttlMs}`;
+      return `extends with a TTL of ${event.ttlMs} ms`;
     case "extended":
       return `extended until ${timeWords(event.until)}`;
     case "converting":
@@ -64,15 +64,15 @@ function words(event: HistoryEvent): string {
     case "converted":
       return `converted${event.fences.map((fence) => ` #${fence}`).join("")}`;
     case "refused":
-      return "refused: it keeps its weight";
+      return "conversion denied: weight unchanged";
     case "observed":
-      return `a view of it has a weight of ${event.weight} until ${timeWords(event.until)}`;
+      return `a view of the lease shows a weight of ${event.weight} until ${timeWords(event.until)}`;
     case "handed":
       return `handed over to ${event.to}`;
     case "released":
-      return `release answered: ${event.outcome}`;
+      return `release returned: ${event.outcome}`;
     case "withdrawn":
-      return `its request for ${nameWords(event.name)} is cancelled on the server`;
+      return `its request for ${nameWords(event.name)} is canceled on the server`;
     case "effect": {
       const fence = event.fence === undefined ? "" : ` with #${event.fence}`;
       return `writes to ${nameWords(event.name)}${fence}: ${event.accepted ? "accepted" : "rejected"}`;

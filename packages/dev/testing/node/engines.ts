@@ -43,7 +43,7 @@ export function realRedis(): TestEngine | null {
   if (redisServerPath() !== null) return redis;
   const message = "redis-server is not installed: the tests on a real redis-server";
   if (isCi()) throw new Error(`${message} cannot run`);
-  if (!warned) console.warn(`NOT RUN: ${message} (npm test says how to get it)`);
+  if (!warned) console.warn(`NOT RUN: ${message} (npm test explains how to install it)`);
   warned = true;
   return null;
 }

@@ -126,7 +126,7 @@ export function redisServerPath(
 ): string | null {
   if (!program) return findProgram("redis-server") ?? findProgram("valkey-server");
   const path = findProgram(program);
-  if (path === null) throw new Error(`there is no program ${program}, which should be the Redis server`);
+  if (path === null) throw new Error(`the Redis server executable ${program} was not found`);
   return path;
 }
 

@@ -96,7 +96,7 @@ export async function startRedisServer(options: RedisServerOptions = {}): Promis
       else await endProcess(child, signal);
     },
     async restart() {
-      if (stopped) throw new Error("the server was stopped and its data removed");
+      if (stopped) throw new Error("cannot restart the server: it was stopped and its data was removed");
       if (!hasEnded(child)) {
         // A frozen process can't shut down.
         child.kill("SIGCONT");

@@ -39,7 +39,7 @@ export interface RedisCluster extends AsyncDisposable {
 export async function startRedisCluster(options: RedisClusterOptions = {}): Promise<RedisCluster> {
   const { masters: count = 3, args = [] } = options;
   if (!Number.isInteger(count) || count < 3 || count > 16)
-    throw new Error(`masters must be 3 to 16, not ${count}`);
+    throw new Error(`masters must be an integer from 3 to 16, not ${count}`);
   // The default bus port is 10,000 above the server's port, and may be in use.
   const busPorts = await Promise.all(Array.from({ length: count }, freePort));
   const masters = await startAll(
@@ -146,7 +146,7 @@ export interface ReplicatedRedis extends AsyncDisposable {
 export async function startReplicatedRedis(options: ReplicatedRedisOptions = {}): Promise<ReplicatedRedis> {
   const { replicas: count = 2, args = [] } = options;
   if (!Number.isInteger(count) || count < 1 || count > 8)
-    throw new Error(`replicas must be 1 to 8, not ${count}`);
+    throw new Error(`replicas must be an integer from 1 to 8, not ${count}`);
   // By default, the primary waits 5 s for more replicas before it sends its data.
   const primary = await startRedisServer({ args: ["--repl-diskless-sync-delay", "0", ...args] });
   const replicaof = ["--replicaof", `127.0.0.1 ${primary.port}`];

@@ -69,6 +69,6 @@ async function download(folder: string): Promise<void> {
   const args = ["ci", "--ignore-scripts", "--no-audit", "--no-fund", "--prefer-offline"];
   const options = { cwd: folder, env: Object.fromEntries(env), shell: process.platform === "win32" };
   await promisify(execFile)("npm", args, options).catch(({ stderr, message }) => {
-    throw new Error(`npm did not install ${NAME} ${VERSION}: ${stderr?.trim() || message}`);
+    throw new Error(`npm failed to install ${NAME} ${VERSION}: ${stderr?.trim() || message}`);
   });
 }

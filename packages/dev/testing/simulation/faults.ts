@@ -2,14 +2,14 @@ import type { VirtualTime } from "./virtual-time.ts";
 
 /** Simulated network faults, applied per message. */
 export const NETWORK_FAULTS = {
-  delay: "a message takes up to a few seconds, so that others overtake it",
+  delay: "a message is delayed by up to a few seconds, so later messages arrive first",
   "lose-request": "a request is lost before the server sees it",
   "lose-reply": "the server acts on a request, and the reply is lost",
   repeat: "a request is executed again, later",
-  status: "a proxy answers 429, 500 or 503, before or after the server acted",
-  garbage: "a proxy answers 200 with an invalid body",
-  "lose-wake-up": "a message of an event stream is lost",
-  "repeat-wake-up": "a message of an event stream arrives twice, the second time late",
+  status: "a proxy returns 429, 500, or 503, before or after the server handles the request",
+  garbage: "a proxy returns 200 with an invalid body",
+  "lose-wake-up": "an event stream message is lost",
+  "repeat-wake-up": "an event stream message arrives twice, and the duplicate is late",
 } as const;
 
 /** Client and server faults that happen at scheduled times. */
@@ -18,34 +18,34 @@ export const DISASTERS = {
   "stall-stream": "an event stream stays open but delivers nothing",
   partition: "one client and the server cannot reach each other for a while",
   freeze: "a client is frozen, possibly for longer than its leases last",
-  suspend: "a client is frozen together with its monotonic clock",
-  kill: "a client crashes for good",
+  suspend: "a client is frozen, and its monotonic clock stops too",
+  kill: "a client crashes and never restarts",
   "step-clock": "a client's wall clock is set forward",
   "flush-scripts": "the server's script cache is emptied",
   restart: "the server restarts with its data",
   "lose-data": "the server restarts empty",
-  failover: "a replica without the last writes takes over",
+  failover: "a replica that is missing the latest writes takes over",
   "step-server-clock": "the server's clock is set forward or back",
-  "out-of-memory": "the server's memory is full for a while, so that it refuses writes",
+  "out-of-memory": "the server's memory is full for a while, so it rejects writes",
 } as const;
 
 /** Additional faults for one server in a multi-server simulation. */
 export const NODE_FAULTS = {
-  "pause-server": "one of several servers is frozen for a while, and then executes the requests that arrived",
+  "pause-server": "one of the servers freezes for a while, then executes the requests that arrived meanwhile",
   "isolate-server":
-    "one of several servers and all clients, or one client and some servers, cannot reach each other for a while",
-  "slow-server": "one of several servers takes up to a few seconds longer for each request",
+    "for a while, one server is disconnected from all clients, or one client from some of the servers",
+  "slow-server": "one of the servers takes up to a few seconds longer for each request",
 } as const;
 
 /** Faults during script execution. */
 export const SCRIPT_FAULTS = {
-  "stop-script": "the server ends a script after some of its commands, and its writes remain",
+  "stop-script": "the server stops a script partway through without rolling back its writes",
 } as const;
 
 /** Serverless platform faults that occur between a caller's steps. */
 export const PLATFORM_FAULTS = {
-  compute: "a Worker computes for up to 30 s, and its clock shows that only after the next I/O",
-  "freeze-idle": "a Lambda is frozen between two invocations, and its event streams are dropped unnoticed",
+  compute: "a Worker computes for up to 30 s, and its clock does not advance until the next I/O",
+  "freeze-idle": "a Lambda is frozen between two invocations, and its event streams are silently dropped",
 } as const;
 
 export type PlatformFault = keyof typeof PLATFORM_FAULTS;

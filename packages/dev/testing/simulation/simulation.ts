@@ -189,7 +189,7 @@ function fetchOver(urls: readonly string[], networks: readonly Network[]): typeo
   return async (input, init) => {
     const { origin } = new URL(input instanceof Request ? input.url : input);
     const network = networks[urls.indexOf(origin)];
-    if (!network) throw new TypeError(`fetch failed: there is no ${origin}`);
+    if (!network) throw new TypeError(`fetch failed: the simulation has no server at ${origin}`);
     return network.fetch(input, init);
   };
 }

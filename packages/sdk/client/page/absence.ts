@@ -44,10 +44,10 @@ export class Absence {
   async wait(options: RunOptions, waits: boolean): Promise<void> {
     // Another page can still call a removed frame's client, but its timers never fire.
     if (globalThis.document?.defaultView === null)
-      throw invalid("the page of this client is gone. Create a client in the page that uses it.");
+      throw invalid("this client's page was removed. Create a client in the page that uses it.");
     const { signal, budgetMs = Number.POSITIVE_INFINITY, patienceMs = budgetMs } = options;
     const limitMs = waits ? Math.min(patienceMs, budgetMs) : budgetMs;
     if (!(await atMost(systemClock, limitMs, this.#over, signal)))
-      throw new HoldfastError("unavailable", "the page has been left, so the lock was not asked for.");
+      throw new HoldfastError("unavailable", "the user left the page, so the lock wasn't requested.");
   }
 }

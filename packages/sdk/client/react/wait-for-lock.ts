@@ -25,7 +25,7 @@ export async function waitForLock(
   const { waitMs = Number.POSITIVE_INFINITY, signal } = options;
   const deadline = { from: instant(clock), ms: waitMs };
   // Replaced by any error that ends an attempt, since that's more specific (a disallowed origin, for example).
-  let reason = new HoldfastError("unavailable", "the lock service does not answer.");
+  let reason = new HoldfastError("unavailable", "the lock service is unresponsive.");
   const onUnanswered = () => onOffline(reason);
   for (let failures = 0; ; failures++) {
     // `randomUUID` exists in secure contexts only.

@@ -56,7 +56,7 @@ export function problemError(
 ): HoldfastError {
   const about = name === undefined ? "" : ` for ${JSON.stringify(name)}`;
   const title = ownTitle(problem);
-  const answered = `the lock service answered HTTP ${status}${title}${about}`;
+  const answered = `the lock service returned HTTP ${status}${title}${about}`;
   const blocked = title === "" && cloudflareError(text);
   if (blocked)
     return new HoldfastError(
@@ -66,7 +66,7 @@ export function problemError(
   if (status === 401 || status === 403)
     return new HoldfastError(
       "unauthorized",
-      `${answered}: ${describeFaults(problem) || "check the token and what it allows."}`,
+      `${answered}: ${describeFaults(problem) || "check the token and its permissions."}`,
     );
   if (problem.code === "kind-mismatch")
     return new HoldfastError(
@@ -76,7 +76,7 @@ export function problemError(
   if (status === 422)
     return new HoldfastError(
       "invalid-argument",
-      `the lock service refused the request${about}: ${describeFaults(problem) || `HTTP 422${title}.`}`,
+      `the lock service rejected the request${about}: ${describeFaults(problem) || `HTTP 422${title}.`}`,
     );
   if (title !== "" && problem.code !== "not-found")
     return problem.code === "under-replicated"
@@ -85,7 +85,7 @@ export function problemError(
   const what = status === 0 || (status >= 300 && status < 400) ? "a redirect" : `HTTP ${status}`;
   return new HoldfastError(
     "refused",
-    `the lock service answered ${what}: check that the URL is that of a Holdfast lock service, and that no proxy in front of it asks to sign in.`,
+    `the lock service returned ${what}: check that the URL points to a Holdfast lock service and isn't behind a proxy that requires sign-in.`,
   );
 }
 
@@ -99,7 +99,7 @@ function refusal(answered: string, problem: Problem): HoldfastError {
 export function asError(error: unknown): HoldfastError {
   if (error instanceof HoldfastError) return error;
   const message = explained(
-    "the lock service could not be asked",
+    "the call to the lock service failed",
     platformWords((error as Error | undefined)?.message),
   );
   return new HoldfastError("unavailable", `${message}.`, { cause: error });

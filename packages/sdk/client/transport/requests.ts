@@ -22,7 +22,7 @@ export function lockPath(name: string, verb?: string): string {
 export function segment(what: "lock" | "job", name: string): string {
   // URLs treat these names as relative paths, even if they are escaped.
   if (name === "." || name === "..")
-    throw invalid(`a ${what} behind the lock service cannot be called "." or "..".`);
+    throw invalid(`the lock service doesn't allow a ${what} named "." or "..".`);
   return encoded(name);
 }
 
@@ -35,7 +35,7 @@ function encoded(name: string): string {
   try {
     return encodeURIComponent(name);
   } catch {
-    throw invalid("the name of a lock behind the lock service must be well-formed Unicode.");
+    throw invalid("names sent to the lock service must be well-formed Unicode.");
   }
 }
 

@@ -82,7 +82,7 @@ export function createTransport({
   function resolveUrl({ path }: Call): string {
     if (url.startsWith("/"))
       throw invalid(
-        `there is no page that the url ${JSON.stringify(url)} is relative to. On a server, pass the whole URL to createClient, or use the client in the browser only.`,
+        `the relative url ${JSON.stringify(url)} only works in a page. On a server, pass an absolute URL to createClient, or use the client only in the browser.`,
       );
     return url + path;
   }
@@ -143,11 +143,11 @@ export function createTransport({
     hasAnswered ||= result !== undefined || ownTitle(body) !== "";
     if (result !== undefined) return { answer: result };
     if (isSuccess)
-      return { retry: "network", text: "the response is not one of a lock service", isOutage: false };
+      return { retry: "network", text: "the response is not from a lock service", isOutage: false };
     if (hasAnswered && isFromProxy(status, body))
       return {
         retry: "status",
-        text: explained(`another server answered in its place (HTTP ${status})`, explanationOf(body, text)),
+        text: explained(`a different server responded (HTTP ${status})`, explanationOf(body, text)),
         isOutage: true,
       };
     throw problemError(status, body, call.name, text);

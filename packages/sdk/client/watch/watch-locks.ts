@@ -28,7 +28,7 @@ export function watchLocks(
   onChange: (locks: readonly WatchedLock[]) => void,
 ): () => void {
   checkWatchedNames(names);
-  if (typeof onChange !== "function") throw invalid("watchLocks needs a function to call with the states.");
+  if (typeof onChange !== "function") throw invalid("watchLocks needs an onChange callback.");
   const watched = [...names];
   const watcher = watcherOf(client);
   let isScheduled = false;
@@ -52,7 +52,7 @@ export function watchLocks(
 
 /** @throws HoldfastError `invalid-argument` if a name would make the service reject the whole list. */
 export function checkWatchedNames(names: readonly string[]): void {
-  if (!Array.isArray(names)) throw invalid("the locks to watch must be a list of names.");
+  if (!Array.isArray(names)) throw invalid("the locks to watch must be an array of names.");
   for (const name of names) {
     checkName(name);
     segment("lock", name);

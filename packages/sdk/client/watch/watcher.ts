@@ -136,7 +136,7 @@ export class Watcher {
     const refused = names.filter((name) => !answered.has(name));
     const hasNewRefusal = refused.some((name) => this.#states.get(name)?.error?.code !== "unauthorized");
     for (const name of refused) {
-      const text = `the token does not allow the name ${JSON.stringify(name)}: check its prefixes and names.`;
+      const text = `the token can't access ${JSON.stringify(name)}: check its allowed prefixes and names.`;
       this.#set(unknownLock(name, new HoldfastError("unauthorized", text)));
     }
     // A fresh token may allow the lock, such as for a newly created document.

@@ -46,6 +46,6 @@ export function lostVoteError(reasons: readonly Error[], attempts: Attempts): Ex
   if (isMajority("foreign")) throw reasons[codes.indexOf("foreign")];
   const code = codes.find(isMajority) as ErrorCode | undefined;
   const [cause] = reasons;
-  const message = code === "timeout" ? BUSY : `no majority of the servers: ${cause?.message ?? "too slow."}`;
+  const message = code === "timeout" ? BUSY : `failed to reach a quorum: ${cause?.message ?? "timed out."}`;
   return new ExecutionError(code ?? "unavailable", message, attempts, { cause });
 }

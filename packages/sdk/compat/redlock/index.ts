@@ -53,7 +53,7 @@ export class Redlock extends ErrorEmitter<"error"> {
     if (this.clients.size === 0) throw invalid("Redlock needs at least one client.");
     for (const client of this.clients) {
       const locks = resolveLocks("Redlock", client, createLocksFor);
-      if (typeof locks.acquireAll !== "function") throw invalid("Redlock needs locks of createLocks.");
+      if (typeof locks.acquireAll !== "function") throw invalid("Redlock needs locks from createLocks.");
       this.#locks.set(client, locks);
     }
   }
@@ -96,7 +96,7 @@ export class Redlock extends ErrorEmitter<"error"> {
     if (lock.expiration === 0) throw new ExecutionError("lost", "Cannot extend an already-expired lock.", []);
     const extend = async (client: Client) => {
       const lease = lock.holding.of(client);
-      if (!lease) throw new ResourceLockedError("this server had not granted the lock.");
+      if (!lease) throw new ResourceLockedError("this server never granted the lock.");
       await lease.extend(duration);
     };
     return lock.replace(await this.#repeat(settings, false, () => this.#vote(extend)));
@@ -120,7 +120,7 @@ export class Redlock extends ErrorEmitter<"error"> {
   ): Promise<T> {
     const routine = rest.at(-1);
     if (typeof routine !== "function")
-      throw invalid("using needs a routine: using(resources, duration, routine).");
+      throw invalid("using needs a callback: using(resources, duration, routine).");
     const settings = rest.length > 1 ? (rest[0] as Partial<Settings>) : undefined;
     const lock = await this.#acquire(resources, duration, settings, true);
     const letExit = lock.holding.stay();

@@ -39,7 +39,7 @@ export function parseSettings(given: Partial<Settings> = {}, otherwise: Settings
   checkDelay("retryDelay", settings.retryDelay);
   checkDelay("retryJitter", settings.retryJitter);
   if (!(settings.driftFactor >= 0 && settings.driftFactor <= 0.01))
-    throw invalid("driftFactor must be from 0 to 0.01: Holdfast allows for clock rates that differ by 1 %.");
+    throw invalid("driftFactor must be from 0 to 0.01: Holdfast already allows for 1% clock drift.");
   return settings;
 }
 

@@ -6,15 +6,15 @@ import { overloadError } from "./overload.ts";
 import type { HoldfastBinding, Storage } from "./platform.ts";
 
 const HOW_TO_BIND =
-  'Add export { HoldfastObject } from "holdfast/durable-object" to the Worker, and these to wrangler.jsonc: ' +
+  'Add export { HoldfastObject } from "holdfast/durable-object" to the Worker, and this to wrangler.jsonc: ' +
   '"durable_objects": { "bindings": [{ "name": "HOLDFAST", "class_name": "HoldfastObject" }] }, ' +
   '"exports": { "HoldfastObject": { "type": "durable-object", "storage": "sqlite" } }. If the file has migrations, ' +
-  'add { "tag": "holdfast", "new_sqlite_classes": ["HoldfastObject"] } to them instead of the exports.';
+  'add { "tag": "holdfast", "new_sqlite_classes": ["HoldfastObject"] } there instead of adding exports.';
 
 /** The runtime reports only "internal error" for both a missing class and a transient fault. */
 const MAYBE_NOT_EXPORTED =
-  ". If every call fails like this, the Worker's main module probably does not export the class HoldfastObject. " +
-  "If a framework generates that module, export the class from a second Worker, and name it as script_name in the binding";
+  ". If every call fails like this, the Worker's main module probably does not export the HoldfastObject class. " +
+  "If a framework generates that module, export the class from a second Worker and set the binding's script_name to that Worker";
 
 /** @throws HoldfastError `invalid-argument` unless it's a Durable Object binding. */
 export function checkBinding(binding: HoldfastBinding | undefined): asserts binding {
@@ -22,19 +22,19 @@ export function checkBinding(binding: HoldfastBinding | undefined): asserts bind
   if (typeof binding?.idFromName === "function" && !("fetch" in binding)) return;
   const given = binding === undefined ? "undefined" : "something else";
   throw invalid(
-    `durableObjectStore needs the binding of a Durable Object, such as env.HOLDFAST, but got ${given}. ` +
-      "If store is a function, env is its second argument: (_, env) => durableObjectStore(env.HOLDFAST). In Hono it is " +
+    `durableObjectStore needs a Durable Object binding, such as env.HOLDFAST, but got ${given}. ` +
+      "If store is a function, env is its second argument: (_, env) => durableObjectStore(env.HOLDFAST). In Hono, use " +
       `c.env. Otherwise the binding may be missing. ${HOW_TO_BIND} ` +
-      "In a test under Node, put a memoryStore() into env in the place of the binding.",
+      "In Node tests, replace the binding in env with a memoryStore().",
   );
 }
 
 /** The error for a non-Holdfast response. A development server sends 503 if it can't find the Worker. */
 export function wrongAnswer(status: number, text: string, body: string): HoldfastError {
   if (status !== 503) return wrongClass(`it returned HTTP ${status}`);
-  const answered = explained("the binding of durableObjectStore answered 503", platformWords(text, [body]));
+  const answered = explained("durableObjectStore's binding returned 503", platformWords(text, [body]));
   return invalid(
-    `${answered}. If it has a script_name, the Worker of that name is probably not running. Start it with wrangler dev.`,
+    `${answered}. If it has a script_name, that Worker is probably not running. Start it with wrangler dev.`,
   );
 }
 
@@ -47,7 +47,7 @@ export function checkStorage(storage: Storage): void {
 }
 
 function wrongClass(explanation: string, options?: ErrorOptions): HoldfastError {
-  const problem = `the binding of durableObjectStore must name the class HoldfastObject, with SQLite storage (${explanation}).`;
+  const problem = `durableObjectStore's binding must point to the HoldfastObject class, with SQLite storage (${explanation}).`;
   return new HoldfastError("invalid-argument", `${problem} ${HOW_TO_BIND}`, options);
 }
 
@@ -94,7 +94,7 @@ export function readFailure(error: unknown, body: string): TryFailure {
   if (isQuotaFailure(error)) {
     const advice = SPENDING_CAP.test(message)
       ? "Raise the cap"
-      : "Change the plan, or wait for its next day at 00:00 UTC";
+      : "Change your plan, or wait for the daily reset at 00:00 UTC";
     throw new HoldfastError("refused", `${text}. ${advice}.`, { cause, reason: "quota" });
   }
   if (overloaded) throw overloadError(explanation, { cause });

@@ -101,7 +101,7 @@ export class HoldfastObject {
 
 function checkCaller(request: Request): void {
   const version = versionOf(request);
-  if (version === 0) throw invalid("HoldfastObject takes only the requests of durableObjectStore(binding).");
+  if (version === 0) throw invalid("HoldfastObject only accepts requests from durableObjectStore(binding).");
   if (version > PROTOCOL_VERSION) throw versionsDiffer("the Worker", "its Durable Object");
 }
 

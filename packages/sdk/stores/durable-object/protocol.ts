@@ -41,7 +41,7 @@ export function decodeAnswer(text: string): unknown {
 export function versionsDiffer(newer: string, older: string): HoldfastError {
   return new HoldfastError(
     "refused",
-    `${newer} runs a newer version of Holdfast, which ${older} does not understand. This passes when a deployment ` +
-      "is complete. If the class HoldfastObject belongs to another Worker, deploy both with the same version.",
+    `${newer} runs a newer version of Holdfast, which ${older} does not understand. This stops once a deployment ` +
+      "finishes. If the HoldfastObject class belongs to another Worker, deploy both with the same version.",
   );
 }

@@ -82,8 +82,8 @@ function findRequester(redis: UpstashRedis): Requester {
   // clients can't abort requests.
   if (typeof client?.request !== "function" || typeof subscribe !== "function")
     throw wrongClient(
-      "upstashStore needs a client of @upstash/redis 1.34.5 or newer: upstashStore(new Redis({ url, token })). " +
-        "With only a URL and a token, use restStore",
+      "upstashStore needs an @upstash/redis client (1.34.5 or newer): upstashStore(new Redis({ url, token })). " +
+        "If you only have a URL and token, use restStore",
       redis,
     );
   const { baseUrl = "" } = client as HttpClient;
@@ -95,7 +95,7 @@ function findRequester(redis: UpstashRedis): Requester {
 function checkCredentials(requester: Requester): void {
   if ((requester as HttpClient).hasCredentials === false)
     throw notConfigured(
-      "upstashStore: the Redis client has no url or no token; are UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN set here?",
+      "upstashStore: the Redis client has no url or no token; check UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN.",
     );
 }
 
@@ -126,7 +126,7 @@ function sendOver(requester: Requester): Transport["send"] {
 
 const NOT_THE_PROTOCOL = {
   retry: "network",
-  text: "the answer was not the REST protocol's JSON",
+  text: "the response was not Upstash REST JSON",
   isOutage: false,
 } as const;
 

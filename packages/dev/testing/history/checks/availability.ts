@@ -18,7 +18,7 @@ export const outages: Check = ({ operations, faults }, { recoveryMs }, report) =
     const during = faults.during(record, invoked.at, lost.at).filter(({ only }) => only !== "notifications");
     if (during.some(({ only, at, until = at }) => only !== "requests" || until >= calmFrom)) continue;
     const endedAt = Math.max(granted.at, ...during.map(({ at, until = at }) => until));
-    report`${lost.at}: ${{ op }} lost its renewed lease at ${{ at: lost.at }}, though its server had answered every request since ${{ at: endedAt }}`;
+    report`${lost.at}: ${{ op }} lost its renewed lease at ${{ at: lost.at }}, though its server had responded to every request since ${{ at: endedAt }}`;
   }
 };
 
@@ -33,13 +33,13 @@ export const availability: Check = ({ operations, faults }, measures, report) =>
     if (!ended?.unavailable) continue;
     const tookMs = Math.round(ended.at - invoked.at);
     if (!waits && names.length === 1 && tookMs > tryMs && !faults.late(client).overlap(invoked.at, ended.at))
-      report`${ended.at}: ${{ op }} did not want to wait, and was told only after ${tookMs} ms that the server did not answer`;
+      report`${ended.at}: ${{ op }} was a non-waiting call, but took ${tookMs} ms to report that the server was unavailable`;
 
     const { ttlMs = promptMs, waitMs = promptMs } = invoked;
     if (Math.min(ttlMs, waitMs) < promptMs) continue;
     // Ignore a pause that ended just as the call started.
     const from = invoked.at + toleranceMs;
     if (faults.felt(client, from, Math.max(ended.at, from), aftermathMs)) continue;
-    report`${ended.at}: ${{ op }} was told at ${{ at: ended.at }} that the server did not answer, though there was no fault`;
+    report`${ended.at}: ${{ op }} was told at ${{ at: ended.at }} that the server was unavailable, though there was no fault`;
   }
 };

@@ -27,11 +27,11 @@ const wellFormed: Check = ({ events, operations }, _, report) => {
 
     const record = operations.get(event.op);
     if (!record || record.invoked.index > index)
-      wrong(`op ${event.op} is "${event.type}" but was not invoked`);
+      wrong(`op ${event.op} has the event "${event.type}" but was not invoked first`);
     else if (event.type === "invoked" && record.invoked.index !== index)
       wrong(`op ${event.op} was invoked twice`);
     else if (event.type === "granted" && ![0, record.names.length].includes(event.fences.length))
-      wrong(`op ${event.op} has ${event.fences.length} fences for ${record.names.length} names`);
+      wrong(`op ${event.op} has ${event.fences.length} fencing tokens for ${record.names.length} locks`);
   }
 };
 

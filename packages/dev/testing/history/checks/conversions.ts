@@ -27,7 +27,7 @@ function askedFor({ history, name, served }: NameHistory, report: Report): void 
     );
     if (found >= 0) used.set(op, found + 1);
     else
-      report`${from}: the server gave ${{ op }} a weight of ${weight} of ${{ name }} at ${{ at: from }}, which it had not requested${next > 0 ? " again" : ""}`;
+      report`${from}: the server gave ${{ op }} a weight of ${weight} on ${{ name }} at ${{ at: from }}, which the holder had not requested${next > 0 ? " again" : ""}`;
   }
 }
 
@@ -37,7 +37,7 @@ function refusedAlone({ history, name, granted, states }: NameHistory, report: R
       const { asked, refused } = conversion;
       if (!refused || history.faults.exclusion.overlap(asked.at, refused.at)) continue;
       if (!statesDuring(states, conversion).every((state) => isAlone(state, op, asked.at))) continue;
-      report`${refused.at}: ${{ op }} was refused another weight of ${{ name }} at ${{ at: refused.at }}, though it was the only holder from ${{ at: asked.at }} on`;
+      report`${refused.at}: ${{ op }} was not allowed to change its weight on ${{ name }} at ${{ at: refused.at }}, though it was the only holder since ${{ at: asked.at }}`;
     }
 }
 

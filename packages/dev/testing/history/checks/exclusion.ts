@@ -29,9 +29,9 @@ export const exclusion: Check = perName((named, _, report) => {
     const { op } = span.record;
     const others = [...active].filter(({ record }) => record.op !== op).sort((a, b) => b.to - a.to);
     const [first] = others;
-    const more = others.length > 1 ? ` and ${others.length - 1} more did too` : "";
+    const more = others.length > 1 ? ` and ${others.length - 1} more also relied on it` : "";
     if (first)
-      report`${from}: ${{ op }} relied on ${{ name }} from ${{ at: from }} until ${{ at: to }} while ${{ op: first.record.op }} did until ${{ at: first.to }}${more}${{ besides: others.map(({ record }) => record.op) }}`;
+      report`${from}: ${{ op }} relied on ${{ name }} from ${{ at: from }} until ${{ at: to }} while ${{ op: first.record.op }} relied on it until ${{ at: first.to }}${more}${{ besides: others.map(({ record }) => record.op) }}`;
     else
       report`${from}: ${{ op }} was granted ${{ name }} at ${{ at: from }} with more weight than the capacity`;
   }
@@ -58,9 +58,9 @@ export const renewal: Check = perName(({ history, name, states }, measures, repo
       if (!record || reported.has(op)) continue;
       const ttlMs = longestTtl(record, at);
       if (until > holdEnd(history, record, at, promptMs))
-        report`${at}: the server holds ${{ name }} for ${{ op }} until ${{ at: until }}, though it may last at most ${record.invoked.lastsMs}`;
+        report`${at}: the server holds ${{ name }} for ${{ op }} until ${{ at: until }}, though the lease is limited to ${record.invoked.lastsMs} ms`;
       else if (until > at + ttlMs + toleranceMs && !history.faults.exclusion.overlap(record.invoked.at, at))
-        report`${at}: the server holds ${{ name }} for ${{ op }} until ${{ at: until }}, longer than ${ttlMs} from ${{ at }}, the longest TTL it requested`;
+        report`${at}: the server holds ${{ name }} for ${{ op }} until ${{ at: until }}, which exceeds the longest requested TTL (${ttlMs} ms from ${{ at }})`;
       else continue;
       reported.add(op);
     }

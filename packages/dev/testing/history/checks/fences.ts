@@ -25,15 +25,15 @@ function byServer({ name, served }: NameHistory, report: Report): void {
   for (const { op, fence, from, begunIn, weight, continues } of served.all) {
     if (fence === undefined) continue;
     if (continues?.fence === fence && weight > continues.weight)
-      report`${from}: the server gave ${{ op }} more weight of ${{ name }} without a new fence (${fence})`;
+      report`${from}: the server gave ${{ op }} more weight on ${{ name }} without a new fencing token (${fence})`;
     if (owners.get(fence) === op) continue;
     if (begunIn !== script) before = latest;
     script = begunIn;
     const other = owners.get(fence);
     if (other !== undefined)
-      report`${from}: the server gave fence ${fence} of ${{ name }} to ${{ op: other }} and to ${{ op }}`;
+      report`${from}: the server gave fencing token ${fence} for ${{ name }} to both ${{ op: other }} and ${{ op }}`;
     else if (!(fence > before.fence))
-      report`${from}: the server gave ${{ op }} fence ${fence} of ${{ name }} after fence ${before.fence} to ${{ op: before.op }}`;
+      report`${from}: the server gave ${{ op }} fencing token ${fence} for ${{ name }} after giving token ${before.fence} to ${{ op: before.op }}`;
     owners.set(fence, op);
     if (fence > latest.fence) latest = { op, fence };
   }
@@ -64,7 +64,7 @@ function byClients(named: NameHistory, report: Report): void {
   for (const token of tokens.sort((a, b) => a.index - b.index)) {
     const { op, fence, at, ordered, weight } = token;
     if (!Number.isSafeInteger(fence)) {
-      report`${at}: ${{ op }} got the invalid fence ${fence} for ${{ name }}`;
+      report`${at}: ${{ op }} got the invalid fencing token ${fence} for ${{ name }}`;
       continue;
     }
     const owner = owners.get(fence);
@@ -76,9 +76,9 @@ function byClients(named: NameHistory, report: Report): void {
     const known = peaks[before - 1] ?? NONE;
     const earlier = ordered && apart.fence >= fence ? apart : known;
     if (owner && owner.op !== op)
-      report`${at}: ${{ op }} got fence ${fence} of ${{ name }}, which ${{ op: owner.op }} has`;
+      report`${at}: ${{ op }} got fencing token ${fence} for ${{ name }}, which ${{ op: owner.op }} already has`;
     else if (fence <= earlier.fence)
-      report`${at}: the lock gave ${{ op }} fence ${fence} of ${{ name }} after fence ${earlier.fence} to ${{ op: earlier.op }}`;
+      report`${at}: the lock gave ${{ op }} fencing token ${fence} for ${{ name }} after giving token ${earlier.fence} to ${{ op: earlier.op }}`;
     owners.set(fence, token);
     if (fence > (peaks.at(-1) ?? NONE).fence) peaks.push(token);
     if (ordered && fence > highestOrdered.fence) highestOrdered = token;
@@ -106,7 +106,7 @@ export const effects: Check = (history, _, report) => {
     latest.set(name, known);
     const before = exclusive ? known.any : known.exclusive;
     if (before && fence < before.fence)
-      report`${at}: a write of ${{ op }} to ${{ name }} with fence ${fence} was accepted after one of ${{ op: before.op }} with fence ${before.fence}`;
+      report`${at}: a write by ${{ op }} to ${{ name }} with fencing token ${fence} was accepted after a write by ${{ op: before.op }} with token ${before.fence}`;
     if (!known.any || fence > known.any.fence) known.any = { op, fence };
     if (exclusive && (!known.exclusive || fence > known.exclusive.fence)) known.exclusive = { op, fence };
   }

@@ -21,7 +21,7 @@ export const agreement: Check = perName((named, _, report) => {
 
     for (const { at, fence } of serves.length > 0 ? listFences(record, name) : [])
       if (!serves.some((serve) => serve.fence === fence))
-        report`${at}: ${{ op }} got fence ${fence} for ${{ name }}, which the server did not issue to it`;
+        report`${at}: ${{ op }} got fencing token ${fence} for ${{ name }}, which the server did not issue to it`;
   }
 });
 
@@ -37,10 +37,10 @@ function gapIn(
   const begin = enough.find((serve) => serve.from >= covered)?.from;
   const text =
     covered > from
-      ? `the server removed it at ${timeWords(covered)}`
+      ? `the server removed the lease at ${timeWords(covered)}`
       : begin === undefined
-        ? "the server did not hold it"
-        : `the server held it only from ${timeWords(begin)}`;
+        ? "the server had no such lease"
+        : `the lease did not start on the server until ${timeWords(begin)}`;
   return { at: covered, text };
 }
 
@@ -61,7 +61,7 @@ export const answers: Check = (history, _, report) => {
       if (takenAt === undefined || !releasing || released?.outcome !== "lost" || names.length > 1) continue;
       if (takenAt < releasing.at || takenAt > released.at) continue;
       if (history.faults.exclusion.overlap(from, released.at)) continue;
-      report`${released.at}: ${{ op }} was told that it lost its lease of ${{ name }}, but its own release ended it at ${{ at: takenAt }}`;
+      report`${released.at}: ${{ op }} was told that it lost its lease on ${{ name }}, but its own release ended it at ${{ at: takenAt }}`;
     }
 };
 
@@ -71,7 +71,7 @@ export const capacity: Check = perName(({ name, states }, _, report) => {
     const live = holders.filter(({ until }) => until > at);
     const weight = live.reduce((sum, holder) => sum + bounded(holder.weight), 0);
     if (weight > bounded(capacity))
-      report`${at}: the server holds ${{ name }} for ${{ ops: live.map(({ op }) => op) }}, with a weight of ${weight} and a capacity of ${capacity}`;
+      report`${at}: the server holds ${{ name }} for ${{ ops: live.map(({ op }) => op) }}, with a total weight of ${weight}, which exceeds the capacity of ${capacity}`;
   }
 });
 
@@ -93,7 +93,7 @@ export const lasting: Check = (history, { promptMs, aftermathMs = 0 }, report) =
     if (history.faults.felt(client, granted.at, lost.at, aftermathMs)) continue;
     // A client that misses messages on an open stream learns of its grant late.
     if (history.faults.deaf(client).overlap(invoked.at, granted.at)) continue;
-    report`${lost.at}: ${{ op }} was granted its lease at ${{ at: granted.at }} and lost it at ${{ at: lost.at }}, though it should have lasted ${lastsMs} and there was no fault`;
+    report`${lost.at}: ${{ op }} was granted its lease at ${{ at: granted.at }} and lost it at ${{ at: lost.at }}, though it should have lasted ${lastsMs} ms and there was no fault`;
   }
 };
 
@@ -108,7 +108,7 @@ export const loss: Check = (history, { toleranceMs }, report) => {
     const due = reliance.to + toleranceMs;
     if (due > history.lastAt) continue;
     const found = (at: number, what: string) =>
-      report`${at}: ${{ op }} could rely on its lease until ${{ at: reliance.to }}, and ${what}`;
+      report`${at}: ${{ op }} had a lease that was only valid until ${{ at: reliance.to }}, but ${what}`;
 
     const isLate = releasing && releasing.at > due && !isLossHidden(history, record, releasing, due);
     if (isLate && released?.outcome === "released")
@@ -122,7 +122,7 @@ export const loss: Check = (history, { toleranceMs }, report) => {
     } else if (!(releasing && releasing.at <= due) && !(lost && lost.at <= due))
       found(
         due,
-        lost ? `it learned of the loss only at ${timeWords(lost.at)}` : "it never learned of the loss",
+        lost ? `it did not detect the loss until ${timeWords(lost.at)}` : "it never detected the loss",
       );
   }
 };

@@ -26,7 +26,7 @@ export const leftovers: Check = perName(({ history, name, states, served }, meas
       if (record.released && served.endedIn(endedAt, at) >= remembered) return;
       if (record.ended?.turnedAway && !isOwnDoing(states, op, record.ended.at)) return;
       reported.add(op);
-      report`${Math.max(at, gone.by)}: ${{ op }} ${gone.how} at ${{ at: gone.at }}, and ${what} ${{ name }} until ${{ at: until }}`;
+      report`${Math.max(at, gone.by)}: ${{ op }} ${gone.how} at ${{ at: gone.at }}, but still ${what} ${{ name }} until ${{ at: until }}`;
     };
     for (const { op, until } of holders) checkEntry(op, Math.min(until, nextAt), "holds");
     for (const { op } of queue) {
@@ -58,12 +58,12 @@ function findDue(history: History, record: OperationRecord, measures: Measures):
   const { ended, granted, released, handed } = record;
   const client = handed?.to ?? record.client;
   if (ended && !granted) {
-    const how = `ended as ${ended.type}`;
+    const how = `ended with the outcome ${ended.type}`;
     return { at: ended.at, how, by: goneBy(history, client, ended.at, measures) };
   }
   // A release has a deadline only if the history records all faults, because a fault could have dropped the request.
   if (!released || measures.promptMs === undefined) return undefined;
-  const how = `got the answer ${released.outcome} to its release`;
+  const how = `finished releasing (outcome: ${released.outcome})`;
   const by = released.outcome === "released" ? released.at : goneBy(history, client, released.at, measures);
   return { at: released.at, how, by };
 }

@@ -17,8 +17,8 @@ const endless: Check = (history, { livenessMs = Number.POSITIVE_INFINITY }, repo
     const by = Math.min(begun + livenessMs, end?.at ?? Number.POSITIVE_INFINITY);
     const endedAt = granted?.at ?? ended?.at ?? Number.POSITIVE_INFINITY;
     if (by > lastAt || endedAt <= by || faults.down(client).overlap(begun, by)) continue;
-    const still = Number.isFinite(endedAt) ? `ended only at ${timeWords(endedAt)}` : "never ended";
-    report`${by}: ${{ op }} was invoked at ${{ at: invoked.at }} and ${still}, though there was no fault from ${{ at: quietAt }} on`;
+    const still = Number.isFinite(endedAt) ? `did not end until ${timeWords(endedAt)}` : "never ended";
+    report`${by}: ${{ op }} was invoked at ${{ at: invoked.at }} and ${still}, though there were no faults after ${{ at: quietAt }}`;
   }
 };
 
@@ -41,7 +41,7 @@ const overdue: Check = ({ operations, faults }, { promptMs, aftermathMs = 0 }, r
     if (endedAt <= due + promptMs || down.overlap(endedAt - promptMs, endedAt)) continue;
     if (down.beginIn(invoked.at, answeredBy)) continue;
     if (!faults.during(record, invoked.at - aftermathMs, endedAt).every(leavesWaitsAlone)) continue;
-    report`${endedAt}: ${{ op }} was invoked at ${{ at: invoked.at }} to wait for at most ${invoked.waitMs}, and ended only at ${{ at: endedAt }}`;
+    report`${endedAt}: ${{ op }} was invoked at ${{ at: invoked.at }} with a maximum wait of ${invoked.waitMs} ms, but did not end until ${{ at: endedAt }}`;
   }
 };
 

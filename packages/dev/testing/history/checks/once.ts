@@ -19,8 +19,8 @@ function grantedOnce(history: History, report: Report): void {
     if (event.type !== "granted") continue;
     const { at, op } = event;
     const ended = history.operations.get(op)?.ended;
-    if (served.has(op)) report`${at}: ${{ op }} was granted twice`;
-    else if (ended) report`${at}: ${{ op }} was granted after it had ended as ${ended.type}`;
+    if (served.has(op)) report`${at}: ${{ op }} was granted the lock twice`;
+    else if (ended) report`${at}: ${{ op }} was granted the lock after it had ended with the outcome ${ended.type}`;
     served.add(op);
   }
 }
@@ -45,7 +45,7 @@ const servedOnce = perName(({ history, name, served }, measures, report) => {
       fence !== before.fence &&
       served.endedIn(before.to, from) <= remembered
     )
-      report`${from}: the server held ${{ name }} for ${{ op }} again at ${{ at: from }}, for the same attempt${fence === undefined ? "" : ` with fence ${fence} after ${before.fence}`}`;
+      report`${from}: the server held ${{ name }} for ${{ op }} again at ${{ at: from }}, for the same attempt${fence === undefined ? "" : ` with fencing token ${fence} after token ${before.fence}`}`;
   }
 });
 
@@ -84,7 +84,7 @@ export const withdrawals: Check = perName(({ history, name, states, withdrawn },
       if (!over || history.faults.exclusion.overlap(over.at, at)) return;
       cancelled.delete(encodeKey(present));
       const since = Math.max(at, over.at);
-      report`${since}: ${{ op: present.op }} was cancelled for ${{ name }} at ${{ at: over.at }}, but ${what} it at ${{ at: since }}`;
+      report`${since}: ${{ op: present.op }} had its request for ${{ name }} canceled at ${{ at: over.at }}, but still ${what} the lock at ${{ at: since }}`;
     };
     for (const holder of holders) if (holder.until > at) found(holder, "holds");
     for (const waiter of queue) found(waiter, "waits for");

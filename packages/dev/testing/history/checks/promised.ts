@@ -23,7 +23,7 @@ export const wholeLease: Check = perName((named, { travelMs, toleranceMs, afterm
         : history.faults.late(record.client).overlap(begun, granted.at);
     const countsFrom = isLate ? begun : Math.max(begun, granted.at - travelMs);
     if (holder.until >= countsFrom + invoked.ttlMs - toleranceMs) continue;
-    report`${granted.at}: ${{ op }} asked for ${invoked.ttlMs} ms of ${{ name }} and got its lease at ${{ at: granted.at }}, but the server held it only until ${{ at: holder.until }}`;
+    report`${granted.at}: ${{ op }} requested a TTL of ${invoked.ttlMs} ms on ${{ name }} and got its lease at ${{ at: granted.at }}, but the server held it only until ${{ at: holder.until }}`;
   }
 });
 
@@ -39,7 +39,7 @@ export const views: Check = perName((named, _, report) => {
       const held = holder
         ? `a weight of ${holder.weight} for ${Math.round(holder.until - at)} ms`
         : "nothing";
-      report`${at}: a view of ${{ op }} showed a weight of ${weight} of ${{ name }} for ${Math.round(until - at)} ms at ${{ at }}, but the server held ${held}`;
+      report`${at}: a view of the lease held by ${{ op }} showed a weight of ${weight} on ${{ name }} for ${Math.round(until - at)} ms at ${{ at }}, but the server held ${held}`;
       break;
     }
 });
@@ -59,7 +59,7 @@ export const lockDelay: Check = perName(({ history, name, granted, served }, { t
     const byItself = lost && (lastsMs > ttlMs || faults.touching(client).overlap(lost.at, lost.at));
     if (byItself || (releasing && releasing.at <= next.from)) continue;
     if (faults.exclusion.overlap(invoked.at, next.from)) continue;
-    report`${next.from}: ${{ op: next.op }} was granted ${{ name }} at ${{ at: next.from }}, though the lease of ${{ op }} had expired at ${{ at: last.to }} with a lock-delay of ${lockDelayMs}`;
+    report`${next.from}: ${{ op: next.op }} was granted ${{ name }} at ${{ at: next.from }}, though the lease held by ${{ op }} had expired at ${{ at: last.to }} and its lock delay of ${lockDelayMs} ms had not passed`;
   }
 });
 

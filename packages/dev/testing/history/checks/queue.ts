@@ -33,7 +33,7 @@ function places(
 ): void {
   const { at } = state;
   const found = ({ op }: ServerWaiter, what: string) =>
-    report`${at}: ${{ op }} ${what} the queue of ${{ name: name.name }} at ${{ at }}`;
+    report`${at}: ${{ op }} ${what} the queue for ${{ name: name.name }} at ${{ at }}`;
 
   const isAside = (waiter: ServerWaiter, { aside = [] }: ServerState) =>
     aside.some((other) => sameWaiter(other, waiter));
@@ -42,7 +42,7 @@ function places(
     if (isAside(waiter, state)) continue;
     const moved = come.some((other) => sameWaiter(other, waiter));
     if (!mayLeave(name, waiter, state, measures))
-      found(waiter, moved ? "fell behind others in" : "was removed without a grant from");
+      found(waiter, moved ? "fell behind others in" : "never got the lock but was removed from");
   }
   for (const waiter of come.slice(0, ahead))
     if (!left.some((other) => sameWaiter(other, waiter)) && !isAside(waiter, before))
@@ -127,7 +127,7 @@ export const overtaking: Check = perName(({ history, name, states, asked }, _, r
     for (let one = waiters[next]; one && queuedAt(one) < record.invoked.index; one = waiters[++next])
       if (!last || findOrder(one) > findOrder(last)) last = one;
     if (!last || !inLine(record) || findOrder(record) >= findOrder(last)) continue;
-    report`${record.granted?.at ?? 0}: ${{ op: record.op }} was granted ${{ name }} before ${{ op: last.op }}, which was in the queue before its call`;
+    report`${record.granted?.at ?? 0}: ${{ op: record.op }} was granted ${{ name }} before ${{ op: last.op }}, which was already in the queue when that call started`;
   }
 });
 

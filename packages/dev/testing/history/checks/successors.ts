@@ -32,7 +32,7 @@ export const successors: Check = perName((named, measures, report) => {
       ({ op, from }) => from > at && !isDead(named, operations.get(op)?.client ?? "", at),
     );
     if (next && next.from <= by) continue;
-    report`${by}: the leases of dead clients on ${{ name }} ended at ${{ at: endsAt }}, and ${{ op: waiter.op }} still waited behind ${dead.length} of their calls at ${{ at: by }}`;
+    report`${by}: dead clients' leases on ${{ name }} ended at ${{ at: endsAt }}, but ${{ op: waiter.op }} was still waiting behind ${dead.length} calls from dead clients at ${{ at: by }}`;
   }
 });
 
@@ -77,7 +77,7 @@ export const lastLook: Check = perName((named, { promptMs, travelMs, aftermathMs
     if (!state || state !== named.stateAt(ended.at) || !isItsTurn(state, record, from, ended.at)) continue;
     const faults = history.faults.during(record, from - aftermathMs, ended.at);
     if (faults.some(({ only }) => only !== "notifications")) continue;
-    report`${ended.at}: ${{ op }} timed out at ${{ at: ended.at }}, though it could have had ${{ name }} since ${{ at: from }} or earlier`;
+    report`${ended.at}: ${{ op }} timed out at ${{ at: ended.at }}, though ${{ name }} had been available to it since at least ${{ at: from }}`;
   }
 });
 

@@ -25,9 +25,9 @@ export const claims: Check = perName(({ history, name, served, states }, measure
       history.faults.down(record.client).overlap(from, limit) ||
       (record.granted !== undefined && (findFence(record, name) ?? serve.fence) === serve.fence);
     if (serve.firstUntil > limit && (serve.begunIn.requestedBy || !byOwnRequest(states, from, op)))
-      report`${from}: ${{ op }} was granted ${{ name }} from the queue at ${{ at: from }} until ${{ at: serve.firstUntil }}, longer than the claim window of ${claimMs}`;
+      report`${from}: ${{ op }} was granted ${{ name }} from the queue at ${{ at: from }} until ${{ at: serve.firstUntil }}, longer than the claim window of ${claimMs} ms`;
     else if (!claimed && serve.to > limit && !wasConfirmed(states, op, from, limit))
-      report`${limit}: ${{ op }} was granted ${{ name }} from the queue at ${{ at: from }} and kept until ${{ at: serve.to }}, longer than the claim window of ${claimMs}, though its client never claimed it`;
+      report`${limit}: ${{ op }} was granted ${{ name }} from the queue at ${{ at: from }} and kept it until ${{ at: serve.to }}, longer than the claim window of ${claimMs} ms, though its client never claimed it`;
   }
 });
 
@@ -101,7 +101,7 @@ export const places: Check = perName((name, measures, report) => {
       hasRejoined(name, serve, serve.from - waitMs * LONGEST - toleranceMs)
     )
       continue;
-    report`${serve.from}: ${{ op: serve.op }} was granted ${{ name: name.name }} at ${{ at: serve.from }} though it had joined the queue at ${{ at }} for at most ${waitMs}`;
+    report`${serve.from}: ${{ op: serve.op }} was granted ${{ name: name.name }} at ${{ at: serve.from }} though it had joined the queue at ${{ at }} with a maximum wait of ${waitMs} ms`;
   }
 });
 
@@ -131,7 +131,7 @@ function joinTimes({ history, name, states }: NameHistory, report: Report): Map<
       since.set(encodeKey(waiter), at);
       const most = history.operations.get(waiter.op)?.invoked.maxWaiters;
       if (most === undefined || place < most) continue;
-      report`${at}: ${{ op: waiter.op }} joined the queue of ${{ name }} behind ${place} others, and allowed no more than ${most - 1}`;
+      report`${at}: ${{ op: waiter.op }} joined the queue for ${{ name }} behind ${place} others, though its maxWaiters allows at most ${most - 1} ahead of it`;
     }
   return since;
 }
@@ -159,6 +159,6 @@ export const wakeUps: Check = perName(({ history, name, served }, measures, repo
     if (knows || isRaised || by > history.lastAt || (ended && ended.at <= by)) continue;
     if (history.faults.felt(client, from, by, aftermathMs) || history.faults.deaf(client).overlap(from, by))
       continue;
-    report`${by}: ${{ op }} was granted ${{ name }} from the queue at ${{ at: from }} and did not learn of it by ${{ at: by }}`;
+    report`${by}: ${{ op }} was granted ${{ name }} from the queue at ${{ at: from }} but had not found out by ${{ at: by }}`;
   }
 });

@@ -71,7 +71,7 @@ function witness(history: History, name: string, { item, inTheWay }: Stuck) {
   const who = opsWords(history, [record.op]);
   const text =
     kind === "refusal"
-      ? `${who} was refused ${nameWords(name)}, though it was available ${between} and no client waited`
+      ? `${who} was denied ${nameWords(name)}, though it was available ${between} and no client was waiting`
       : `${who} cannot have been granted ${nameWords(name)} ${between}` +
         (others.length > 0 ? `: ${opsWords(history, others)} held it` : "");
   return { name, at, ops: [record.op, ...others], text };

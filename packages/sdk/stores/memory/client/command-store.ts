@@ -46,8 +46,8 @@ export function commandStore(
 
 function noLua(maker: string, script: string): Error {
   return invalid(
-    `${maker} has no Lua, so it cannot run the script "${script}". Your own scripts, the nodes of a quorum and the ` +
-      "lock service need Redis; holdfast/gateway has one for tests. A wrapper must keep all properties of the store: " +
+    `${maker} doesn't support Lua, so it can't run the script "${script}". Custom scripts, quorum nodes, and the ` +
+      "lock service need Redis; holdfast/gateway provides it for tests. A store wrapper must keep every property: " +
       "{ ...store, run }.",
   );
 }

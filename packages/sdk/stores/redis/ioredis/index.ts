@@ -90,7 +90,7 @@ function checkIoredis(client: IoredisClient): Ioredis {
   // A pipeline has the same functions, but no status.
   if (typeof createBuiltinCommand !== "function" || typeof duplicate !== "function" || !options || !status)
     throw wrongClient(
-      "ioredisStore needs a client of ioredis 5 or newer: ioredisStore(new Redis(url))",
+      "ioredisStore needs an ioredis client (v5 or newer): ioredisStore(new Redis(url))",
       client,
     );
   return client as Ioredis;
@@ -110,16 +110,16 @@ function ioredisConnection(client: Ioredis): Connection {
     unusable() {
       // ioredis stays "reconnecting" forever if it is disconnected while it waits to reconnect.
       if (client.status === "end" || (client.status === "reconnecting" && client.manuallyClosing))
-        return "the client is closed: it was quit or disconnected, or its retryStrategy gave up. Create a new one.";
+        return "the client is closed: quit or disconnect was called, or its retryStrategy gave up. Create a new one.";
       if (client.mode === "subscriber") return ALREADY_SUBSCRIBED;
       if (client.mode === "monitor")
-        return "the client is in monitor mode; give the store a client of its own.";
+        return "the client is in monitor mode; give the store its own client.";
       return undefined;
     },
     connectionError: () => (isReady() ? undefined : latestError(client)),
     send: (command, signal) => rejectIfRefused(send(command, signal)),
     sendTogether: client.isCluster
-      ? "a Cluster may send WAIT on another connection than the script, and repeats both after a redirection. Leave out acks, or use a Redis client for one primary."
+      ? "a Cluster may send WAIT and the script on different connections, and resends both after a redirect. Omit acks, or use a Redis client for a single primary."
       : (commands) => rejectIfRefused(sendTogether(client, commands)),
     masters: async () => (client.isCluster ? listMasters(client as IoredisCluster) : [send]),
     openSubscriber: (events) => openIoredisSubscriber(client, events),

@@ -108,7 +108,7 @@ function detectKind(client: NodeRedisClient): Kind {
     if (has("duplicate")) return ofNodes(client, async (use) => use(client as NodeRedisNode));
   }
   throw wrongClient(
-    "nodeRedisStore needs a client of node-redis 5 or newer: nodeRedisStore(await createClient({ url }).connect())",
+    "nodeRedisStore needs a node-redis client (v5 or newer): nodeRedisStore(await createClient({ url }).connect())",
     client,
   );
 }
@@ -186,7 +186,7 @@ function ofNodes(client: NodeRedisClient, execute: NodeRedisPool["execute"]): Ki
 }
 
 function severalConnections(maker: string): string {
-  return `a client of ${maker} may send WAIT on another connection than the script; use createClient with the primary's address.`;
+  return `a ${maker} client may send WAIT and the script on different connections; use createClient with the primary's address.`;
 }
 
 /** Adds the client's key prefix, since `sendCommand` does not. */

@@ -49,7 +49,7 @@ export function checkPrefix({ maker, keyPrefix, isCluster }: Connection): void {
   if (isCluster && brace >= 0 && keyPrefix[brace + 1] === "}")
     throw new HoldfastError(
       "invalid-argument",
-      `${maker}: a keyPrefix with "{}" disables the hash tags of keys, which puts the keys of a lock into several slots of the cluster; choose another prefix.`,
+      `${maker}: a keyPrefix with "{}" disables hash tags, which spreads a lock's keys across cluster slots; choose another prefix.`,
     );
 }
 
@@ -61,7 +61,7 @@ export function checkTogether(connection: Connection, keys: readonly string[]): 
   if (others.some((key) => slotOf(connection, key) !== slot))
     throw new HoldfastError(
       "invalid-argument",
-      `${connection.maker}: the keys of one script are in several slots of the cluster; with a keyPrefix, a guarded key needs a hash tag, such as {invoice:42}.`,
+      `${connection.maker}: the script's keys span multiple cluster slots; if you use a keyPrefix, a guarded key needs a hash tag, such as {invoice:42}.`,
     );
 }
 

@@ -55,14 +55,14 @@ function decodeError(
   // The server's reply to a long command sent before authentication.
   if (message.includes("unauthenticated")) return { error: "NOAUTH" };
   if (CODED.test(message)) return { error: message };
-  if (message === "Command timed out") return { retry: "timeout", text: "the client's command timeout" };
+  if (message === "Command timed out") return { retry: "timeout", text: "the client's command timed out" };
   return { retry: "network", text: connectionFailed(String(code), thrown as Error, commands.flat()) };
 }
 
 const OF_A_CLUSTER =
-  "the server belongs to a Redis Cluster, which this client does not support: use new Cluster(nodes) of ioredis or createCluster of node-redis.";
+  "the server belongs to a Redis Cluster, which this client does not support: use new Cluster(nodes) from ioredis or createCluster from node-redis.";
 export const ALREADY_SUBSCRIBED: string =
-  "the client is subscribed to channels and cannot send other commands; give the store a client of its own, such as client.duplicate().";
+  "the client is subscribed to channels and cannot send other commands; give the store its own client, such as client.duplicate().";
 
 function isSubscribed(message: string): boolean {
   return /only \(P(\|S)?\)SUBSCRIBE|in subscriber mode/.test(message);

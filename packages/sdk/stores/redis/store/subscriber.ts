@@ -89,7 +89,7 @@ export async function tryServers<Server, T>(
   attempt: (server: Server) => Promise<T>,
 ): Promise<T> {
   const start = Math.floor(Math.random() * servers.length);
-  let failure: unknown = new Error("there is no server");
+  let failure: unknown = new Error("no server is available");
   for (let i = 0; i < servers.length; i++)
     try {
       return await attempt(servers[(start + i) % servers.length] as Server);
