@@ -149,7 +149,7 @@ async function visit(page: Page) {
       await page.goto(at);
       await page.getByLabel("API key").fill(key);
       if (tenant !== undefined) {
-        await page.getByText("Another tenant").click();
+        await page.getByText("Use another tenant").click();
         await page.getByLabel("Tenant").fill(tenant);
       }
       await page.getByRole("button", { name: "Sign in" }).click();

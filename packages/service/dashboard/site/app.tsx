@@ -73,7 +73,7 @@ function App() {
   return (
     <>
       <button type="button" class="skip" onClick={() => document.getElementById("main")?.focus()}>
-        Skip to the content
+        Skip to content
       </button>
       <Header session={signedIn} route={at} />
       <main id="main" tabIndex={-1}>
@@ -81,11 +81,11 @@ function App() {
       </main>
       {isUnused.value && (
         <p class="notice unused" data-tone="warn" role="status">
-          This tab is not being used, so what it shows can be 10 minutes old. Move the pointer to refresh it.
+          This tab is idle, so its data may be up to 10 minutes old. Move the pointer to refresh.
         </p>
       )}
       <footer class="page-foot muted small">
-        Holdfast{version !== undefined && ` ${version}`} · Times are in the time zone {ZONE}.
+        Holdfast{version !== undefined && ` ${version}`} · Time zone: {ZONE}
       </footer>
     </>
   );
@@ -110,7 +110,7 @@ function Waiting({ error }: { error: ApiError }) {
       <div role="status">
         <Empty title="Waiting for the lock service">
           <p>{error.message}</p>
-          <p>This page continues when the service is back. Your key stays in this tab.</p>
+          <p>This page will load when the service is back. Your key is still saved in this tab.</p>
         </Empty>
       </div>
       <div class="actions">
@@ -118,7 +118,7 @@ function Waiting({ error }: { error: ApiError }) {
           Reload
         </button>
         <button type="button" class="quiet" onClick={() => signOut()}>
-          Forget the key
+          Sign out
         </button>
       </div>
     </main>
@@ -128,10 +128,10 @@ function Waiting({ error }: { error: ApiError }) {
 function Lacking({ scope, what }: { scope: string; what: string }) {
   return (
     <div class="empty">
-      <h1 class="empty-title">Your key may not {what}.</h1>
+      <h1 class="empty-title">Your key doesn't have permission to {what}.</h1>
       <p class="muted">
-        It lacks the scope <code>{scope}</code>. Sign out and use a key that has it, or ask the person who
-        created this one.
+        The key is missing the <code>{scope}</code> scope. Sign out and use a key with that scope, or contact
+        the person who created your key.
       </p>
     </div>
   );
@@ -143,11 +143,11 @@ function formatTitle(at: Route): string {
 
 const LIVE: Readonly<Record<LiveState, readonly [word: string, about: string, tone: Colour]>> = {
   connecting: ["Connecting", "Connecting to the event stream.", "muted"],
-  live: ["Live", "Changes appear at once.", "good"],
-  reconnecting: ["Reconnecting", "The event stream broke. Missed events appear when it is back.", "warn"],
-  offline: ["Offline", "There is no network. Missed events appear when it is back.", "bad"],
-  paused: ["Paused", "Events are not followed while this tab is hidden or not used.", "muted"],
-  off: ["Not live", "This service has no event stream, so this page refreshes from time to time.", "muted"],
+  live: ["Live", "Changes appear in real time.", "good"],
+  reconnecting: ["Reconnecting", "Event stream lost. Missed events appear after reconnecting.", "warn"],
+  offline: ["Offline", "No network connection. Missed events appear when you're back online.", "bad"],
+  paused: ["Paused", "Live updates are paused while this tab is hidden or idle.", "muted"],
+  off: ["Not live", "This service has no event stream, so this page refreshes periodically.", "muted"],
 };
 
 function Header({ session, route }: { session: Session; route: Route }) {
@@ -209,8 +209,8 @@ function TenantChoice({ tenant }: { tenant: string }) {
       </button>
       {open.value && (
         <FormDialog
-          title="Select a tenant"
-          verb="Show"
+          title="Switch tenant"
+          verb="Switch"
           send={async (form) => {
             await chooseTenant(String(form.get("tenant")).trim());
             open.value = false;
@@ -219,7 +219,7 @@ function TenantChoice({ tenant }: { tenant: string }) {
         >
           <label>
             <span>
-              Tenant <span class="muted">(empty for the operator's own)</span>
+              Tenant <span class="muted">(leave blank for the operator's own locks)</span>
             </span>
             <input
               name="tenant"

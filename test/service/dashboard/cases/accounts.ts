@@ -5,7 +5,7 @@ import { OPERATOR, SOON, test } from "../scene.ts";
 
 test("a wrong key is refused and not stored", async ({ visit, page }) => {
   await visit.signIn({ key: "hf_not-a-key-of-this-service" });
-  await page.getByText("This key is not valid here.").waitFor();
+  await page.getByText("This API key isn't valid for this service.").waitFor();
   expect(await page.evaluate(() => sessionStorage.length + localStorage.length)).toBe(0);
 });
 
@@ -32,7 +32,7 @@ test("the key is sent in a header only, and kept until signing out", async ({ vi
 test("a key sees what its scopes allow, and which one it lacks", async ({ scene, visit, page }) => {
   const lease = await scene.acquire("read-only");
   await visit.signIn(await scene.makeKey("locks:acquire"));
-  await page.getByText("Your key may not read locks.").waitFor();
+  await page.getByText("Your key doesn't have permission to read locks.").waitFor();
   expect(await page.getByText("locks:read").count()).toBe(1);
   await page.getByRole("button", { name: "Sign out" }).click();
 
@@ -43,7 +43,7 @@ test("a key sees what its scopes allow, and which one it lacks", async ({ scene,
   expect(await page.getByRole("button", { name: /Force release/ }).count()).toBe(0);
   expect(await page.getByRole("link", { name: "Keys" }).count()).toBe(0);
   await visit.goto("#/keys");
-  await page.getByText("Your key may not manage keys").waitFor();
+  await page.getByText("Your key doesn't have permission to manage keys").waitFor();
 });
 
 test("the session ends when its key is refused", async ({ scene, visit, page }) => {
@@ -52,7 +52,7 @@ test("the session ends when its key is refused", async ({ scene, visit, page }) 
   const { json } = await scene.call("GET", "/v1/me", undefined, "hf_revoked-meanwhile-by-somebody");
   await page.route("**/v1/overview*", (route) => route.fulfill({ status: 401, json }));
   await page.getByRole("link", { name: "Overview" }).click();
-  await page.getByText("The key was refused").waitFor();
+  await page.getByText("Your API key has expired or been revoked.").waitFor();
   expect(await page.evaluate(() => sessionStorage.length)).toBe(0);
 });
 
@@ -62,10 +62,10 @@ test("keys are created, shown once, revoked and audited", async ({ scene, visit,
   await page.getByRole("link", { name: "Keys" }).click();
   await page.getByRole("button", { name: "New key" }).click();
   await page.getByLabel("Label").fill("<b>checkout</b>");
-  await page.getByLabel("Names begin with").fill("cart:\ninvoice:");
-  await page.getByLabel("Lease, seconds").fill("60");
+  await page.getByLabel("Lock name prefixes").fill("cart:\ninvoice:");
+  await page.getByLabel("Max lease (seconds)").fill("60");
   await page.getByRole("button", { name: "Create key" }).click();
-  const key = await page.getByLabel("The key", { exact: true }).inputValue();
+  const key = await page.getByLabel("API key", { exact: true }).inputValue();
   expect(await scene.call("GET", "/v1/me", undefined, key)).toMatchObject({
     status: 200,
     json: { scopes: ["locks:acquire"], prefixes: ["cart:", "invoice:"], maxTtlMs: 60_000 },

@@ -27,20 +27,20 @@ test("jobs are listed with their outcomes, and each with its runs", async ({ sce
   expect(await page.locator(".row-link").allTextContents()).toContain("jobs:<b>bU+202Eold</b>");
   await visit.lookAtSizes("jobs");
 
-  await page.getByLabel("Job begins with").fill("jobs:n");
+  await page.getByLabel("Job name starts with").fill("jobs:n");
   await page.getByText("1 job.", { exact: true }).waitFor();
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
   await page.locator("h1").filter({ hasText: "jobs:nightly" }).waitFor();
   const runs = page.locator(".runs tbody tr");
   await expect.poll(() => runs.count(), SOON).toBe(4);
-  expect(await page.locator(".facts").textContent()).toMatch(/Nextin \d+ (min|s)Schedule0 \* \* \* \*/);
-  expect(await runs.first().textContent()).toMatch(/skipped: it had already succeeded.*second-host/);
+  expect(await page.locator(".facts").textContent()).toMatch(/Next runin \d+ (min|s)Schedule0 \* \* \* \*/);
+  expect(await runs.first().textContent()).toMatch(/skipped: already succeeded.*second-host/);
   const failed = runs.filter({ hasText: "failed" });
   expect(await failed.textContent()).toContain("Error: <img src=x onerror=alert(5)>U+202Egnp");
-  await failed.getByText("Whole error").click();
+  await failed.getByText("Full error").click();
   expect(await failed.locator(".metadata").first().textContent()).toContain("\n    at nightly");
-  await page.getByRole("img", { name: /^How long 3 runs took: / }).waitFor();
+  await page.getByRole("img", { name: /^Durations of 3 runs: / }).waitFor();
   await visit.lookAtSizes("job");
 
   // The Tab key stops at the calendar once, and arrow keys move within it.
@@ -58,7 +58,7 @@ test("jobs are listed with their outcomes, and each with its runs", async ({ sce
   expect(await focused()).toBe(await slots.last().getAttribute("data-from"));
   await page.keyboard.press("Home");
   await page.keyboard.press("Enter");
-  await page.getByRole("heading", { name: /^Runs of / }).waitFor();
+  await page.getByRole("heading", { name: /^Runs for / }).waitFor();
   expect(await runs.count()).toBe(1);
   await page.getByRole("button", { name: "Show all 4" }).click();
   expect(await runs.count()).toBe(4);

@@ -24,7 +24,7 @@ test("a tenant without locks or jobs sees how to create one", async ({ visit, pa
   await page.getByText("Tenant nobody").waitFor();
   await visit.look("empty");
   await visit.goto("#/jobs");
-  await page.getByText("No job has run yet.").waitFor();
+  await page.getByText("No jobs have run yet.").waitFor();
   await page.getByText(/createCron\(.*cron\.run\(/s).waitFor();
   await visit.look("jobs-empty");
 });
@@ -36,7 +36,7 @@ test("a tab that is not used slows down and says so, until it is used again", as
   const looks = () => visit.requests.filter(({ url }) => url.includes("/v1/locks?")).length;
   await page.getByText("No locks are in use.").waitFor();
   await page.clock.fastForward(130_000);
-  await page.getByText(/This tab is not being used/).waitFor();
+  await page.getByText(/This tab is idle/).waitFor();
   await page.getByText("Paused", { exact: true }).waitFor();
   await visit.look("unused");
 
@@ -50,7 +50,7 @@ test("a tab that is not used slows down and says so, until it is used again", as
   await page.getByText("Live", { exact: true }).waitFor();
   await page.clock.runFor(2000);
   await expect.poll(looks, SOON).toBeGreaterThan(slowed);
-  expect(await page.getByText(/This tab is not being used/).count()).toBe(0);
+  expect(await page.getByText(/This tab is idle/).count()).toBe(0);
 });
 
 test("the link of an alert leads the operator to its tenant", async ({ scene, visit, page }) => {
@@ -102,13 +102,13 @@ test("only the visible rows of 5,000 locks are loaded", async ({ scene, visit, p
   await page.getByRole("button", { name: "Previous" }).click();
   await page.getByText(/^Page 1:/).waitFor();
 
-  await page.getByLabel("Name begins with").fill("job:12");
+  await page.getByLabel("Name starts with").fill("job:12");
   await page.clock.runFor(300);
   await expect
     .poll(async () => (await rows.allTextContents()).every((name) => name.startsWith("job:12")), SOON)
     .toBe(true);
-  await page.getByLabel("Name begins with").fill("");
-  await page.getByLabel("and contains").fill("77");
+  await page.getByLabel("Name starts with").fill("");
+  await page.getByLabel("Name contains").fill("77");
   await page.clock.runFor(300);
   await page.getByText(/matches among/).waitFor();
   expect((await rows.allTextContents()).every((name) => name.includes("77"))).toBe(true);
@@ -127,7 +127,7 @@ test("names are always shown as text, in the table and on their page", async ({ 
   // URLs cannot contain an unpaired surrogate, so only the SDK can lock this name, and it has no page.
   await scene.beside().acquire("hostile:\ud800", { ttlMs: 60_000 });
   await visit.signIn();
-  await page.getByLabel("Name begins with").fill("hostile:");
+  await page.getByLabel("Name starts with").fill("hostile:");
   // The list is read again after a pause in typing.
   await page.waitForURL(/begins=hostile/);
   const links = page.locator(".row-link");

@@ -27,7 +27,7 @@ test.for(WIDTHS)("at %i px, the first screens say what is wrong", async (width, 
   );
   expect(new Set([...rows.values()].map((row) => row.length)).size).toBe(1);
   await cards.getByRole("link", { name: /^backup.*no space left on device/ }).waitFor();
-  await cards.getByRole("link", { name: /^payments:settle 186 waiting.*60 more are gone/ }).waitFor();
+  await cards.getByRole("link", { name: /^payments:settle 186 waiting.*plus 60 stale/ }).waitFor();
   await cards.getByRole("link", { name: /^payments:settle .* ago expired \(settlement\)/ }).waitFor();
   await visit.look(`night-locks-${width}`);
 
@@ -38,7 +38,7 @@ test.for(WIDTHS)("at %i px, the first screens say what is wrong", async (width, 
   expect(await top("Timeline")).toBeLessThan(await top("Queue"));
   expect(await page.locator(".waiters > li").count()).toBe(5);
   // Dead waiters aren't counted and don't hide live ones.
-  await page.getByText("186 waiters, and 60 gone").waitFor();
+  await page.getByText("186 waiters, plus 60 stale").waitFor();
   expect(await page.locator(".waiters .queue").allTextContents()).toEqual(["61", "62", "63", "64", "65"]);
   // Hundreds of waiters collapse into one row, so the latest holds stay visible. They're from yesterday, so they
   // include the date.
@@ -60,9 +60,9 @@ test.for(WIDTHS)("at %i px, the first screens say what is wrong", async (width, 
   await visit.goto("#/jobs");
   const job = (name: string) => page.getByRole("row").filter({ hasText: name });
   await job("backup").getByText("no space left on device").waitFor();
-  expect(await job("report").textContent()).toMatch(/missed.*nothing has run for 4\d h/);
+  expect(await job("report").textContent()).toMatch(/missed.*hasn't run for 4\d h/);
   expect(await job("report").getByText("succeeded", { exact: true }).count()).toBe(0);
-  expect(await job("import").textContent()).toMatch(/abandoned.*a run was cut off/);
+  expect(await job("import").textContent()).toMatch(/abandoned.*a run was interrupted/);
   await visit.look(`night-jobs-${width}`);
   // The calendar shows the night's missed runs instead of a gap.
   await visit.goto("#/jobs/report");
@@ -87,15 +87,15 @@ test("a forced release ends only the lease that was shown", async ({ scene, visi
   const dialog = page.getByRole("dialog");
   const open = async (host: string) => {
     await page.locator(".people").getByText(host).waitFor();
-    await page.getByRole("button", { name: "Force release" }).click();
+    await page.getByRole("button", { name: "Force release…" }).click();
     await dialog.getByText(host).waitFor();
   };
 
   // The page has noticed that the lease has ended.
   await open("build-1");
   const second = await handOver(first, "build-2");
-  await dialog.getByText("This lease has ended by now").waitFor();
-  expect(await dialog.getByRole("button", { name: "Break the lock" }).isDisabled()).toBe(true);
+  await dialog.getByText("This lease has already ended").waitFor();
+  expect(await dialog.getByRole("button", { name: "Force release" }).isDisabled()).toBe(true);
   await page.keyboard.press("Escape");
 
   // The page has not noticed it yet.
@@ -105,8 +105,8 @@ test("a forced release ends only the lease that was shown", async ({ scene, visi
     route.request().method() === "GET" ? route.fulfill({ json: shown }) : route.fallback(),
   );
   const third = await handOver(second, "build-3");
-  await dialog.getByRole("button", { name: "Break the lock" }).click();
-  await page.getByText("Nothing was released: the lease that was shown had ended before.").waitFor();
+  await dialog.getByRole("button", { name: "Force release" }).click();
+  await page.getByText("Nothing was released because the selected lease had already ended.").waitFor();
   expect((await inspect()).holders).toMatchObject([{ fence: third.fence }]);
 });
 
@@ -120,7 +120,7 @@ test("the search by holder shows what it has, and what it had", async ({ scene, 
   await page.getByLabel("Held by").fill("build-9");
   const found = () => page.locator(".row-link").allTextContents();
   await expect.poll(found, SOON).toEqual(["by-holder:now"]);
-  const held = page.getByRole("region", { name: "What build-9 held" }).locator("tbody tr");
+  const held = page.getByRole("region", { name: "Locks that build-9 has held" }).locator("tbody tr");
   await expect.poll(() => held.count(), SOON).toBe(2);
   expect(await held.last().textContent()).toMatch(/by-holder:done.*released/);
   expect(new URL(page.url()).hash).toBe("#/?holder=build-9");
@@ -131,12 +131,12 @@ test("a job that has succeeded can run again from its page", async ({ scene, vis
   await deliver();
   await visit.signIn({ at: "/#/jobs/bad-data" });
   await page.getByRole("button", { name: "Run again" }).click();
-  await page.getByText("its work will be done a second time").waitFor();
+  await page.getByText("the job will run a second time").waitFor();
   await page
     .getByText('await cron.run({ job: "bad-data", occurrence: "1" }, (run) => work(env, run));')
     .waitFor();
-  await page.getByRole("button", { name: "Allow it to run" }).click();
-  await page.getByText("can run again: its next delivery runs it").waitFor();
+  await page.getByRole("button", { name: "Allow rerun" }).click();
+  await page.getByText("will run again on its next delivery").waitFor();
   expect((await deliver()).outcome).toBe("ran");
 });
 
@@ -150,19 +150,19 @@ test("failed jobs can run again, many at once or one from its page", async ({ sc
       throw new Error("no space left");
     });
   await visit.signIn({ at: "/#/jobs" });
-  await page.getByLabel("Job begins with").fill("many:");
+  await page.getByLabel("Job name starts with").fill("many:");
   await page.getByRole("button", { name: "Run 3 failed jobs again" }).click();
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel("many:b").uncheck();
-  await dialog.getByRole("button", { name: "Allow them to run" }).click();
-  await expect.poll(() => dialog.getByText("can run again").count(), SOON).toBe(2);
+  await dialog.getByRole("button", { name: "Allow reruns" }).click();
+  await expect.poll(() => dialog.getByText("will run again").count(), SOON).toBe(2);
   const outcomes = await Promise.all(names.map(async (name) => (await deliver(name, () => {})).outcome));
   expect(outcomes).toEqual(["ran", "gave-up", "ran"]);
 
   await page.keyboard.press("Escape");
   await visit.goto("#/jobs/many%3Ab");
   await page.getByRole("button", { name: "Run again" }).first().click();
-  await page.getByRole("button", { name: "Allow it to run" }).click();
-  await page.getByText("can run again: its next delivery runs it").waitFor();
+  await page.getByRole("button", { name: "Allow rerun" }).click();
+  await page.getByText("will run again on its next delivery").waitFor();
   expect((await deliver("many:b", () => {})).outcome).toBe("ran");
 });

@@ -18,22 +18,22 @@ test("a key of once is found, shows its result as text on request, and is forgot
     if (response.url().endsWith("/v1/tasks/look")) answers.push(response.text());
   });
   await visit.signIn();
-  await page.getByLabel("Name begins with").fill(key);
-  await page.getByText("Remembered", { exact: true }).waitFor();
+  await page.getByLabel("Name starts with").fill(key);
+  await page.getByText("Stored", { exact: true }).waitFor();
 
   await page.getByRole("link", { name: "Once" }).click();
-  await page.getByLabel("The whole key").fill(key);
-  await page.getByText("Kept until").waitFor();
+  await page.getByLabel("Full key").fill(key);
+  await page.getByText("Expires", { exact: true }).waitFor();
   expect((await Promise.all(answers)).join()).not.toContain("card 4242");
-  await page.getByRole("button", { name: "Show the stored result" }).click();
+  await page.getByRole("button", { name: "Show stored result" }).click();
   await page.getByText("<img src=x onerror=alert(1)> card 4242").waitFor();
   await visit.lookAtSizes("once");
 
-  await page.getByRole("button", { name: "Forget…" }).click();
+  await page.getByRole("button", { name: "Clear…" }).click();
   await page.getByLabel("Reason").fill("no credits were added");
   await visit.look("once-forget");
-  await page.getByRole("button", { name: "Forget the key" }).click();
-  await page.getByText("Nothing is remembered for this key.").waitFor();
+  await page.getByRole("button", { name: "Clear key" }).click();
+  await page.getByText("Nothing is stored for this key.").waitFor();
   expect(await once(key, () => "again")).toMatchObject({ outcome: "ran" });
   const audit = async () => (await scene.call("GET", "/v1/audit")).json.entries.at(-1);
   await expect
@@ -48,12 +48,12 @@ test("a key that begins to run while the dialog is open is not forgotten", async
   await visit.goto("#/locks/once%3Amail%3A7");
   await page.getByText("Error: mailbox full").waitFor();
   await visit.look("once-lock");
-  await page.getByRole("button", { name: "Forget…" }).click();
+  await page.getByRole("button", { name: "Clear…" }).click();
   await once("mail:7", async () => {
-    await page.getByRole("button", { name: "Forget the key" }).click();
-    expect(await page.getByText("so nothing was forgotten").getAttribute("data-tone")).toBe("warn");
+    await page.getByRole("button", { name: "Clear key" }).click();
+    expect(await page.getByText("so nothing was cleared").getAttribute("data-tone")).toBe("warn");
     await visit.look("once-not-forgotten");
-    await expect.poll(() => page.getByRole("button", { name: "Forget…" }).isDisabled(), SOON).toBe(true);
+    await expect.poll(() => page.getByRole("button", { name: "Clear…" }).isDisabled(), SOON).toBe(true);
   });
   expect(await once.peek("mail:7")).toMatchObject({ state: "remembered" });
 });
@@ -66,9 +66,9 @@ test("a request whose handler has thrown shows what its retry gets", async ({ sc
   await expect(handler(new Request("https://shop.test/", { method: "POST", headers }))).rejects.toThrow();
   await visit.signIn(await scene.makeKey("locks:read"));
   await page.getByRole("link", { name: "Once" }).click();
-  await page.getByLabel("The whole key").fill(await onceKeyOfRequest("ann", "order-8"));
+  await page.getByLabel("Full key").fill(await onceKeyOfRequest("ann", "order-8"));
   await page.getByText("Interrupted", { exact: true }).waitFor();
-  await page.getByText("the status 409").waitFor();
+  await page.getByText("status 409").waitFor();
   await visit.look("once-interrupted");
 });
 
@@ -86,9 +86,9 @@ test("the last error of a key is readable, also after an empty line or a respons
   await visit.signIn();
   await page.getByRole("link", { name: "Once" }).click();
   const error = () => page.locator(".once-key pre").textContent();
-  await page.getByLabel("The whole key").fill("query:9");
+  await page.getByLabel("Full key").fill("query:9");
   await expect.poll(error, SOON).toBe("Error:\nno such table");
-  await page.getByLabel("The whole key").fill(await onceKeyOfRequest("ann", "order-503"));
+  await page.getByLabel("Full key").fill(await onceKeyOfRequest("ann", "order-503"));
   await expect.poll(error, SOON).toMatch(/^Error: .*response/);
 });
 
@@ -106,14 +106,14 @@ test("a request is found without its caller leaving the tab, and only admins can
   );
   await visit.signIn(await scene.makeKey("locks:read"));
   await page.getByRole("link", { name: "Once" }).click();
-  await page.getByRole("button", { name: "A request" }).click();
+  await page.getByRole("button", { name: "HTTP request" }).click();
   await page.getByLabel("Idempotency-Key").fill("order-7");
   await page.getByLabel("Caller").fill("Bearer s3cret");
   await page.getByRole("button", { name: "Find" }).click();
-  await page.getByText("Remembered", { exact: true }).waitFor();
-  await page.getByRole("button", { name: "Show the stored result" }).click();
+  await page.getByText("Stored", { exact: true }).waitFor();
+  await page.getByRole("button", { name: "Show stored result" }).click();
   await page.getByText("locks:acquire or locks:admin").waitFor();
   await visit.lookAtSizes("once-request");
   expect([...sent, page.url(), await page.content()].join()).not.toContain("s3cret");
-  expect(await page.getByRole("button", { name: "Forget…" }).count()).toBe(0);
+  expect(await page.getByRole("button", { name: "Clear…" }).count()).toBe(0);
 });

@@ -20,7 +20,7 @@ test("it works below a path of a reverse proxy, untranslated", async ({ scene, v
   await page.locator(".facts").getByText("Held", { exact: true }).waitFor();
   await page.getByText("Live", { exact: true }).waitFor();
   await page.getByRole("link", { name: "API" }).click();
-  await page.getByText("Take a lock").first().waitFor({ timeout: 60_000 });
+  await page.locator("#acquireLock").waitFor({ timeout: 60_000 });
   expect(await translates()).toBe(false);
   await page.getByRole("link", { name: "Holdfast", exact: true }).click();
   await page.getByRole("heading", { name: "Locks" }).waitFor();
@@ -29,7 +29,7 @@ test("it works below a path of a reverse proxy, untranslated", async ({ scene, v
 test("without its files, the page says what is wrong", async ({ scene, page }) => {
   await using site = await proxy(scene.url, (url) => (url === "/locks" ? "/" : undefined));
   await page.goto(`${site.url}/locks`);
-  await page.getByText("its address must end with a slash").waitFor();
+  await page.getByText("the URL must end with a slash").waitFor();
 });
 
 test("an expired sign-on at a proxy is no reason to forget the key", async ({ scene, visit, page }) => {
@@ -41,7 +41,7 @@ test("an expired sign-on at a proxy is no reason to forget the key", async ({ sc
   await page.getByRole("heading", { name: "Locks" }).waitFor();
   await page.context().clearCookies({ name: "sso" });
   await page.getByRole("link", { name: "Overview" }).click();
-  await page.getByText("The proxy in front of the service wants you to sign in there.").first().waitFor();
+  await page.getByText("The proxy in front of the service requires you to sign in.").first().waitFor();
   await signOn();
   await page.reload();
   await page.getByRole("heading", { name: "Overview" }).waitFor();

@@ -21,7 +21,7 @@ test("everything works with the keyboard", async ({ scene, page }) => {
   await page.keyboard.press("Enter");
   await page.getByRole("heading", { name: "Locks" }).waitFor();
   await page.keyboard.press("Tab");
-  expect(await focused()).toBe("Skip to the content");
+  expect(await focused()).toBe("Skip to content");
   await page.keyboard.press("Enter");
   expect(await page.evaluate(() => document.activeElement?.id)).toBe("main");
   await page.keyboard.press("Tab");
@@ -73,9 +73,9 @@ test("all views fit into small and large windows, and satisfy axe", async ({ sce
     await visit.lookAtSizes(view.replaceAll(/[#/]|%3A1/g, "") || "locks-table");
   }
   await visit.goto("#/locks/look%3A1");
-  await page.getByRole("button", { name: "Force release" }).click();
+  await page.getByRole("button", { name: "Force release…" }).click();
   await visit.lookAtSizes("dialog");
-  await page.getByRole("button", { name: "Break the lock" }).click();
+  await page.getByRole("button", { name: "Force release", exact: true }).click();
   await waiting;
 });
 

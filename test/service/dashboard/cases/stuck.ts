@@ -7,9 +7,9 @@ test("order and filters are in the URL", async ({ scene, visit, page }) => {
   for (const name of ["order:a", "order:b"]) await scene.acquire(name);
   await scene.acquire("order:pool", { kind: "semaphore", permits: 2 });
   await visit.signIn();
-  await page.getByLabel("Name begins with").fill("order:");
+  await page.getByLabel("Name starts with").fill("order:");
   await page.getByText("3 locks in use.").waitFor();
-  await page.getByRole("button", { name: "For", exact: true }).click();
+  await page.getByRole("button", { name: "Held for", exact: true }).click();
   await page.getByLabel("Kind").selectOption("mutex");
   await page.getByText("2 locks in use.").waitFor();
   const choices = new URLSearchParams(new URL(page.url()).hash.replace("#/?", ""));
@@ -17,12 +17,12 @@ test("order and filters are in the URL", async ({ scene, visit, page }) => {
   const names = () => page.locator(".row-link").allTextContents();
   await page.reload();
   await expect.poll(names, SOON).toEqual(["order:a", "order:b"]);
-  expect(await page.getByLabel("Name begins with").inputValue()).toBe("order:");
-  await page.locator("th[aria-sort=descending]").filter({ hasText: "For" }).waitFor();
+  expect(await page.getByLabel("Name starts with").inputValue()).toBe("order:");
+  await page.locator("th[aria-sort=descending]").filter({ hasText: "Held for" }).waitFor();
   // The header link shows all locks, so it must also clear the filters.
   await page.getByRole("link", { name: "Locks", exact: true }).click();
   await page.getByRole("link", { name: "order:pool" }).first().waitFor();
-  expect(await page.getByLabel("Name begins with").inputValue()).toBe("");
+  expect(await page.getByLabel("Name starts with").inputValue()).toBe("");
 });
 
 test("one holder of a semaphore can be released without the others", async ({ scene, visit, page }) => {
@@ -32,7 +32,7 @@ test("one holder of a semaphore can be released without the others", async ({ sc
   await visit.signIn({ at: "/#/locks/release-one" });
   const holders = page.locator(".people > li");
   await holders.filter({ hasText: "one" }).getByRole("button", { name: "Release" }).click();
-  await page.getByRole("button", { name: "End its lease" }).click();
+  await page.getByRole("button", { name: "Release lease" }).click();
   await expect.poll(() => holders.count(), SOON).toBe(1);
   expect(await holders.textContent()).toContain("two");
 });

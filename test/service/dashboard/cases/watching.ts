@@ -6,8 +6,8 @@ import { SOON, test } from "../scene.ts";
 test("a lock appears when acquired, and disappears when released", async ({ scene, visit, page }) => {
   await visit.signIn();
   await page.getByText("Live", { exact: true }).waitFor();
-  await page.getByLabel("Name begins with").fill("watched:");
-  await page.getByText("No lock in use has this prefix.").waitFor();
+  await page.getByLabel("Name starts with").fill("watched:");
+  await page.getByText("No locks with this prefix are in use.").waitFor();
   const lease = await scene.acquire("watched:1", { metadata: { host: "a" } });
   const row = page.getByRole("row").filter({ hasText: "watched:1" });
   await row.getByRole("cell", { name: "Mutex" }).waitFor();
@@ -60,18 +60,18 @@ test("a waiter moves up in the queue, and its hold is in the timeline", async ({
 test("breaking a lock needs a confirmation, and its reason is stored", async ({ scene, visit, page }) => {
   await scene.acquire("stuck");
   await visit.signIn({ at: "/#/locks/stuck" });
-  await page.getByRole("button", { name: "Force release" }).click();
+  await page.getByRole("button", { name: "Force release…" }).click();
   await page.getByRole("button", { name: "Cancel" }).click();
   expect((await scene.call("GET", "/v1/locks/stuck")).json.held).toBe(true);
 
-  await page.getByRole("button", { name: "Force release" }).click();
+  await page.getByRole("button", { name: "Force release…" }).click();
   await page.getByLabel("Reason").fill("its host is <gone>");
-  await page.getByRole("button", { name: "Break the lock" }).click();
-  await page.getByText("The lock was broken.").waitFor();
+  await page.getByRole("button", { name: "Force release", exact: true }).click();
+  await page.getByText("Lock released.").waitFor();
   await page.getByText("No holder.").waitFor();
   expect((await scene.call("GET", "/v1/locks/stuck")).json.held).toBe(false);
   await page.getByRole("row").filter({ hasText: "broken" }).getByText("its host is <gone>").waitFor();
-  expect(await page.getByRole("button", { name: "Force release" }).isDisabled()).toBe(true);
+  expect(await page.getByRole("button", { name: "Force release…" }).isDisabled()).toBe(true);
   await page.getByRole("link", { name: "Audit" }).click();
   await page.getByRole("cell", { name: "its host is <gone>", exact: true }).waitFor();
   // On a phone, too, where the header has two rows.
@@ -114,21 +114,21 @@ test("a broken stream continues after the last event", async ({ visit, page }) =
 test("the overview counts grants", async ({ visit, page }) => {
   await visit.signIn();
   await page.getByRole("link", { name: "Overview" }).click();
-  await page.getByRole("heading", { name: "Grants per minute" }).waitFor();
+  await page.getByRole("heading", { name: "Acquisitions per minute" }).waitFor();
   expect(await page.locator(".plot .chart").count()).toBe(3);
   // With a single database, there are no nodes.
   await expect.poll(() => visit.requests.some(({ url }) => url.endsWith("/v1/nodes"))).toBe(true);
   expect(await page.getByRole("heading", { name: "Nodes" }).count()).toBe(0);
   const grants = await page.locator(".facts dd").first().textContent();
   expect(Number(grants)).toBeGreaterThan(0);
-  await page.getByText("As a table").first().click();
+  await page.getByText("View as table").first().click();
   expect(await page.locator(".plot").first().getByRole("row").count()).toBeGreaterThan(1);
 
   // The selected period persists across tenants.
   await page.getByRole("button", { name: "6 h" }).click();
   await page.getByRole("button", { name: "Operator" }).click();
   await page.getByRole("textbox", { name: "Tenant" }).fill("nobody");
-  await page.getByRole("button", { name: "Show", exact: true }).click();
+  await page.getByRole("button", { name: "Switch", exact: true }).click();
   await page.getByText("No locks were acquired in this period.").waitFor();
   await page.getByRole("button", { name: "6 h", pressed: true }).waitFor();
 });
@@ -142,12 +142,12 @@ test("the overview and a lock's page show each node's state and vote", async ({ 
 
   await visit.signIn({ at: service.url });
   await visit.goto("#/overview");
-  const rows = page.getByRole("table", { name: "The databases of the locks" }).getByRole("row");
+  const rows = page.getByRole("table", { name: "Lock database nodes" }).getByRole("row");
   await rows.nth(3).waitFor();
   const cells = async (row: number) => (await rows.nth(row).locator("th, td").allTextContents()).join(" | ");
-  expect(await cells(1)).toMatch(/^node-1 \| votes \| \d+ ms$/);
-  expect(await cells(2)).toMatch(/^node-2 \| barredvotes in (\d+ s|1 min) \| /);
-  expect(await cells(3)).toMatch(/^node-3 \| no answer \| /);
+  expect(await cells(1)).toMatch(/^node-1 \| voting \| \d+ ms$/);
+  expect(await cells(2)).toMatch(/^node-2 \| not votingstarts voting in (\d+ s|1 min) \| /);
+  expect(await cells(3)).toMatch(/^node-3 \| no response \| /);
   await visit.look("nodes");
 
   await visit.goto("#/locks/on-nodes");
@@ -155,6 +155,6 @@ test("the overview and a lock's page show each node's state and vote", async ({ 
   // Two of three nodes do not have the lease, so there is no known holder.
   await votes.nth(3).waitFor();
   expect(await votes.nth(1).locator(".who").count()).toBe(1);
-  await votes.nth(2).getByRole("cell", { name: "nobody" }).waitFor();
+  await votes.nth(2).getByRole("cell", { name: "no one" }).waitFor();
   await visit.look("node-votes");
 });

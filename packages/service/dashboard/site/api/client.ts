@@ -89,7 +89,7 @@ export class Api {
       });
     } catch (error) {
       if (init.signal?.aborted && init.signal.reason?.name === "AbortError") throw error;
-      throw new ApiError(0, "unreachable", "The service does not answer.");
+      throw new ApiError(0, "unreachable", "The service isn't responding.");
     }
     const isPage = answer.headers.get("content-type")?.startsWith("text/html");
     // The service never redirects or returns HTML, so this came from a proxy.
@@ -107,7 +107,7 @@ function signOnNeeded(): ApiError {
   return new ApiError(
     0,
     "sign-on",
-    "The proxy in front of the service wants you to sign in there. Reload this page to do so. It keeps your key.",
+    "The proxy in front of the service requires you to sign in. Reload this page to do so. Your API key stays saved.",
   );
 }
 
@@ -127,7 +127,7 @@ async function readJson<T>(answer: Response): Promise<T> {
   try {
     return (await answer.json()) as T;
   } catch {
-    throw new ApiError(0, "unreachable", "The service's answer was incomplete.");
+    throw new ApiError(0, "unreachable", "The service's response was incomplete.");
   }
 }
 
@@ -149,7 +149,7 @@ async function toError(answer: Response): Promise<ApiError> {
   const seconds = Number(answer.headers.get("retry-after") ?? Number.NaN);
   const retryAfterMs = Number.isFinite(seconds) ? seconds * 1000 : undefined;
   const problem = (await answer.json().catch(() => null)) as Partial<ProblemBody> | null;
-  const problemText = problem?.detail ?? problem?.title ?? `The service answered ${answer.status}.`;
+  const problemText = problem?.detail ?? problem?.title ?? `The service returned HTTP ${answer.status}.`;
   const fields = (problem?.errors ?? []).map(({ field, detail }) => ` ${field} ${detail}.`).join("");
   return new ApiError(answer.status, problem?.code ?? "unknown", `${problemText}${fields}`, retryAfterMs);
 }

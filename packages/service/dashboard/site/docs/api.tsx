@@ -145,7 +145,7 @@ export function Try({ api, method, path, operation }: EntryProps) {
       answer.value = indented(answer.value);
     } catch (error) {
       if (!controller.signal.aborted)
-        answer.value = `The service did not answer: ${(error as Error).message}`;
+        answer.value = `The service didn't respond: ${(error as Error).message}`;
     } finally {
       running.value = undefined;
     }

@@ -48,7 +48,7 @@ function Entry(props: EntryProps) {
         <span>{summary}</span>
       </summary>
       <Prose text={description} />
-      {scopes.length > 0 && <p class="muted">Needs {scopes.join(" or ")}.</p>}
+      {scopes.length > 0 && <p class="muted">Requires {scopes.join(" or ")}.</p>}
       {body && (
         <>
           <h3>Body</h3>

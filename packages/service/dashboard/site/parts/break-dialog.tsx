@@ -36,8 +36,8 @@ export function BreakDialog({ session, lock, holder, onClose, onBroken }: Props)
   };
   return (
     <FormDialog
-      title={holder === undefined ? "Force the release of this lock?" : "Release this holder?"}
-      verb={holder === undefined ? "Break the lock" : "End its lease"}
+      title={holder === undefined ? "Force release this lock?" : "Release this holder's lease?"}
+      verb={holder === undefined ? "Force release" : "Release lease"}
       danger
       disabled={left.length === 0}
       send={breakThem}
@@ -51,21 +51,21 @@ export function BreakDialog({ session, lock, holder, onClose, onBroken }: Props)
           <li key={one.hash}>
             <Who {...one} />{" "}
             <span class="muted">
-              {left.includes(one) ? `for ${age(now.value - one.since)}` : "no longer holds it"}
+              {left.includes(one) ? `for ${age(now.value - one.since)}` : "no longer a holder"}
             </span>
           </li>
         ))}
       </ul>
       {left.length === 0 ? (
         <p class="notice" data-tone="warn" role="alert">
-          {shown.length === 1 ? "This lease has" : "These leases have"} ended by now, so there is nothing to
-          release. {lock.held && "The lock has another holder: close this dialog to see it."}
+          {shown.length === 1 ? "This lease has" : "These leases have"} already ended, so there is nothing to
+          release. {lock.held && "The lock has another holder. Close this dialog to see the holder."}
         </p>
       ) : (
         <p>
-          {shown.length === 1 ? "This holder notices" : "These holders notice"} it with the next request, and
-          may continue until then. Only writes that check the fencing token are safe.
-          {lock.waiting > 0 && " The next waiter gets the lock at once."}
+          {shown.length === 1 ? "This holder" : "These holders"} won't find out until their next request, and
+          may keep running until then. Only writes that check the fencing token are safe.
+          {lock.waiting > 0 && " The next waiter acquires the lock immediately."}
         </p>
       )}
       <label>
@@ -80,7 +80,7 @@ export function BreakDialog({ session, lock, holder, onClose, onBroken }: Props)
 
 function describeResult(ended: number, shown: number, isWhole: boolean): string {
   if (ended === 0)
-    return `Nothing was released: ${shown === 1 ? "the lease that was shown" : "the leases that were shown"} had ended before. A new holder keeps the lock.`;
-  if (ended < shown) return `${plural(ended, "lease")} ended. The other ${shown - ended} had ended before.`;
-  return isWhole ? "The lock was broken." : "The lease was released. The other holders keep theirs.";
+    return `Nothing was released because ${shown === 1 ? "the selected lease" : "the selected leases"} had already ended. Any new holder keeps the lock.`;
+  if (ended < shown) return `Released ${plural(ended, "lease")}; ${shown - ended} had already ended.`;
+  return isWhole ? "Lock released." : "Lease released. Other holders aren't affected.";
 }

@@ -23,19 +23,19 @@ export function EventList({ events, error }: Props) {
       <Trouble error={error} />
       {events.length === 0 ? (
         <Empty title="This lock has no history.">
-          Only requests through this service are recorded, for a limited time.
+          History only covers requests made through this service and is kept for a limited time.
         </Empty>
       ) : (
         <Table
           class="events"
-          caption="Events of this lock, latest first"
+          caption="Lock events, newest first"
           columns={[
             "Time",
             "Event",
-            "Who",
+            "Actor",
             ["Waited", "wide number"],
             ["Held", "wide number"],
-            ["Fence", "widest number"],
+            ["Fencing token", "widest number"],
           ]}
         >
           {shown.map((row) => (
@@ -67,7 +67,7 @@ function Rows({ row }: { row: EventRow }) {
       <td colSpan={5}>
         {describeCounts(row)}{" "}
         <button type="button" class="release-one" onClick={() => (open.value = true)}>
-          Show
+          Expand
         </button>
       </td>
     </tr>

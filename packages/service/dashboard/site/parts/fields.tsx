@@ -101,7 +101,7 @@ interface PagerProps {
 export function Pager({ pages, cursor }: PagerProps) {
   if (cursor === undefined && pages.before === 0) return null;
   return (
-    <nav class="pager" aria-label="Pages">
+    <nav class="pager" aria-label="Pagination">
       <button type="button" disabled={pages.before === 0} onClick={pages.back}>
         Previous
       </button>

@@ -27,13 +27,13 @@ export function ForgetDialog({ session, report: { key, fence }, onClose, onAnswe
     onAnswered(state);
   };
   return (
-    <FormDialog title="Forget this key?" verb="Forget the key" danger send={forget} onClose={onClose}>
+    <FormDialog title="Clear this key?" verb="Clear key" danger send={forget} onClose={onClose}>
       <p class="dialog-name">
         <Text value={key} title={false} />
       </p>
       <p>
-        Its result is deleted, and the next call with this key does the work again, even if that was done
-        before. Nothing runs until the sender delivers it again.
+        This deletes the stored result. The next call with this key will run the operation again, even if it
+        already completed. Nothing runs until the sender retries.
       </p>
       <label>
         <span>

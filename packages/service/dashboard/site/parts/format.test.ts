@@ -19,8 +19,8 @@ test("ages are in whole seconds and never rounded down to less than remains", ()
     "4 s",
     "5 s",
     "1 s",
-    "ending",
-    "ending",
+    "expiring",
+    "expiring",
   ]);
 });
 
@@ -32,7 +32,7 @@ test("numbers", () => {
     percent(0.5),
     plural(1, "lock"),
     plural(2000, "lock"),
-  ]).toEqual(["1,234,567", "0 %", "3.4 %", "50 %", "1 lock", "2,000 locks"]);
+  ]).toEqual(["1,234,567", "0%", "3.4%", "50%", "1 lock", "2,000 locks"]);
 });
 
 test("times have their date unless it is today", () => {

@@ -34,12 +34,12 @@ export function age(ms: number): string {
 
 /** Like `age`, for countdowns. */
 export function left(ms: number): string {
-  return ms <= 0 ? "ending" : age(Math.ceil(ms / 1000) * 1000);
+  return ms <= 0 ? "expiring" : age(Math.ceil(ms / 1000) * 1000);
 }
 
 export function percent(share: number): string {
   const value = share * 100;
-  return `${value > 0 && value < 10 ? value.toFixed(1) : Math.round(value)} %`;
+  return `${value > 0 && value < 10 ? value.toFixed(1) : Math.round(value)}%`;
 }
 
 /** The time of day, with the date unless it is today. Seconds are omitted for whole minutes. */

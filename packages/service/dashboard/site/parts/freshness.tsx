@@ -9,15 +9,15 @@ export function Freshness({ page: { complete = true, scannedAt, asOf } }: { page
   if (!complete)
     return (
       <p class="notice" data-tone="warn">
-        This list is incomplete: the database is still being searched for locks that were taken directly with
+        This list is incomplete. Either the database is still being scanned for locks acquired directly with
         the SDK, or it has more than 50,000 locks.
       </p>
     );
   if (scannedAt === undefined || asOf - scannedAt < RECENT_MS) return null;
   return (
     <p class="muted small">
-      The database was last searched {since(scannedAt)} ago. Locks that were taken directly with the SDK since
-      then may be missing.
+      The database was last scanned {since(scannedAt)} ago. Locks acquired directly with the SDK since then
+      may be missing.
     </p>
   );
 }

@@ -22,13 +22,13 @@ export function HeldBy({ session, holder }: { session: Session; holder: string }
   return (
     <section class="card" aria-labelledby="held-by">
       <h2 id="held-by">
-        What <Text value={holder} title={false} /> held
+        Locks that <Text value={holder} title={false} /> has held
       </h2>
       <Trouble error={history.error.value} />
       {holds.length === 0 ? (
-        history.data.value !== null && <Empty title="Nothing, as far as the history goes back." />
+        history.data.value !== null && <Empty title="No locks found in the available history." />
       ) : (
-        <Table class="events" columns={["From", "Lock", ["Held", "number"], "End"]}>
+        <Table class="events" columns={["Acquired", "Lock", ["Held", "number"], "Outcome"]}>
           {holds.map(({ name, span }) => (
             <Row name={name} span={span} key={`${name} ${span.hash}`} />
           ))}

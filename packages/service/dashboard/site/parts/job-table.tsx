@@ -10,14 +10,14 @@ export function JobTable({ rows }: { rows: readonly JobRow[] }) {
   return (
     <Table
       class="locks jobs"
-      caption="Known jobs"
+      caption="Jobs"
       columns={[
         "Job",
         ["Schedule", "wide", "168px"],
-        ["Latest deliveries", "widest", "236px"],
+        ["Recent deliveries", "widest", "236px"],
         ["Latest run", "", "min(320px, 58vw)"],
         ["Last success", "wide", "124px"],
-        ["Next", "wide", "130px"],
+        ["Next run", "wide", "130px"],
       ]}
     >
       {rows.map((row) => (
@@ -87,7 +87,7 @@ export function Problem({ job }: { job: Job }) {
 }
 
 export function ScheduleText({ schedule, timeZone }: Pick<JobRow, "schedule" | "timeZone">) {
-  if (schedule === null) return <span class="muted">not known</span>;
+  if (schedule === null) return <span class="muted">unknown</span>;
   return (
     <>
       <code class="schedule">

@@ -7,8 +7,8 @@ import { Text } from "./text.tsx";
 const SCOPES: readonly (readonly [Scope, string])[] = [
   ["locks:acquire", "acquire and release locks"],
   ["locks:read", "read locks and stored results"],
-  ["locks:take-over", "take a lock away from its holder"],
-  ["locks:admin", "break locks, manage keys"],
+  ["locks:take-over", "take over a lock from its holder"],
+  ["locks:admin", "force release locks, manage keys"],
 ];
 const DAY_MS = 86_400_000;
 
@@ -33,7 +33,7 @@ export function CreateKeyDialog({ session, onClose, onMade }: CreateProps) {
         <input name="label" required maxLength={100} placeholder="checkout, production" autocomplete="off" />
       </label>
       <fieldset>
-        <legend>Rights</legend>
+        <legend>Permissions</legend>
         {SCOPES.map(([scope, about]) => (
           <label class="check" key={scope}>
             <input
@@ -50,26 +50,26 @@ export function CreateKeyDialog({ session, onClose, onMade }: CreateProps) {
       </fieldset>
       <label>
         <span>
-          Names begin with <span class="muted">(one a line; empty for all)</span>
+          Lock name prefixes <span class="muted">(one per line; leave blank to allow all)</span>
         </span>
         <textarea name="prefixes" rows={2} spellcheck={false} />
       </label>
       <p class="muted small">
-        With <code>locks:read</code>, a key for all names can read every result of once. Their names begin
-        with <code>once:</code>, so prefixes such as <code>document:</code> and <code>cron:</code> keep them
-        out.
+        A key with <code>locks:read</code> and no prefixes can read every stored once result. Those results
+        are under <code>once:</code>, so prefixes such as <code>document:</code> and <code>cron:</code> block
+        access to them.
       </p>
       <div class="fields">
         <label>
-          <span>Lease, seconds</span>
+          <span>Max lease (seconds)</span>
           <input name="maxTtl" type="number" min={1} max={86400} placeholder="no limit" />
         </label>
         <label>
-          <span>Requests a minute</span>
+          <span>Requests per minute</span>
           <input name="requests" type="number" min={1} max={1000000} placeholder="no limit" />
         </label>
         <label>
-          <span>Expires after, days</span>
+          <span>Expires in (days)</span>
           <input name="days" type="number" min={1} max={3650} placeholder="never" />
         </label>
       </div>
@@ -84,14 +84,14 @@ export function NewKeyDialog({ made, onClose }: { made: CreatedKey; onClose: () 
       await navigator.clipboard.writeText(made.key);
       copied.value = "Copied.";
     } catch {
-      copied.value = "The browser does not allow copying. Select the key and copy it manually.";
+      copied.value = "Your browser blocked clipboard access. Select the key and copy it manually.";
     }
   };
   return (
-    <FormDialog title="The new key" verb="Copy" leave="Done" send={copy} onClose={onClose}>
-      <p>It is shown only once: the service stores only a hash.</p>
+    <FormDialog title="API key created" verb="Copy" leave="Done" send={copy} onClose={onClose}>
+      <p>Copy this key now. It won't be shown again, because the service stores only a hash.</p>
       <label>
-        <span class="unseen">The key</span>
+        <span class="unseen">API key</span>
         <input
           class="secret"
           readOnly
@@ -128,7 +128,7 @@ export function RevokeDialog({ session, revoked, onClose, onRevoked }: RevokePro
       <p class="dialog-name">
         <Text value={revoked.label} /> <code class="muted">{revoked.shown}</code>
       </p>
-      <p>Requests with this key will be refused. This cannot be undone.</p>
+      <p>Requests that use this key will be rejected. This cannot be undone.</p>
     </FormDialog>
   );
 }

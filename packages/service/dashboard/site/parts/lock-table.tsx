@@ -18,7 +18,7 @@ export function LockTable({ rows, sort }: { rows: readonly LockRow[]; sort: Sort
         <Sortable by="name" title="Name" now={sort} down={false} key="name" />,
         ["Kind", "wide", "116px"],
         ["Held by", "wide", "200px"],
-        <Sortable by="held" title="For" now={sort} class="wide number" width="124px" key="held" />,
+        <Sortable by="held" title="Held for" now={sort} class="wide number" width="124px" key="held" />,
         <Sortable by="ends" title="Time left" now={sort} down={false} width="min(150px, 29vw)" key="ends" />,
         <Sortable
           by="waiting"
@@ -28,7 +28,7 @@ export function LockTable({ rows, sort }: { rows: readonly LockRow[]; sort: Sort
           width="min(84px, 17vw)"
           key="waiting"
         />,
-        ["Fence", "widest number", "196px"],
+        ["Fencing token", "widest number", "196px"],
       ]}
     >
       {rows.map((row) => (
@@ -80,7 +80,7 @@ function Row({ row }: { row: LockRow }) {
         <Kind value={row.kind} />
       </td>
       <td class="wide">
-        {holder ? <Holders row={row} holder={holder} /> : <span class="muted">nobody</span>}
+        {holder ? <Holders row={row} holder={holder} /> : <span class="muted">none</span>}
       </td>
       <td class="wide number">{holder ? age(now.value - holder.since) : ""}</td>
       <td>{holder ? <TimeLeft {...holder} key={holder.hash} /> : <span class="muted">free</span>}</td>
@@ -101,7 +101,7 @@ function Queue({ waiting, gone = 0 }: LockRow) {
       ) : (
         gone === 0 && <span class="muted">–</span>
       )}
-      {gone > 0 && <span class="block muted small">{count(gone)} gone</span>}
+      {gone > 0 && <span class="block muted small">{count(gone)} stale</span>}
     </>
   );
 }

@@ -27,7 +27,7 @@ export function Nodes({ session }: { session: Session }) {
     <section class="card" aria-labelledby="nodes">
       <h2 id="nodes">Nodes</h2>
       <Trouble error={refresher.error.value} />
-      <Table caption="The databases of the locks" columns={["Node", "State", ["Latency", "number"]]}>
+      <Table caption="Lock database nodes" columns={["Node", "State", ["Latency", "number"]]}>
         {nodes.map((node) => (
           <tr key={node.node}>
             <Common {...node} />
@@ -45,13 +45,13 @@ export function NodeVotes({ nodes }: { nodes: Votes }) {
       <h2 id="votes">Nodes</h2>
       <Table
         caption="Each node's view of this lock"
-        columns={["Node", "State", "Has voted for", ["Latest fence", "wide"], ["Latency", "number wide"]]}
+        columns={["Node", "State", "Voted for", ["Last fencing token", "wide"], ["Latency", "number wide"]]}
       >
         {nodes.map((node) => (
           <tr key={node.node}>
             <Common {...node} />
             <td>
-              <Known of={node} none="nobody">
+              <Known of={node} none="no one">
                 {node.holder !== undefined && <Who hash={node.holder} />}
               </Known>
             </td>
@@ -69,10 +69,10 @@ export function NodeVotes({ nodes }: { nodes: Votes }) {
 }
 
 const STATES: Readonly<Record<Node["state"], readonly [text: string, mark: MarkOf]>> = {
-  voting: ["votes", ["square", "accent"]],
-  barred: ["barred", ["ring", "second"]],
-  silent: ["no answer", ["cross", "bad"]],
-  refused: ["refuses", ["diamond", "warn"]],
+  voting: ["voting", ["square", "accent"]],
+  barred: ["not voting", ["ring", "second"]],
+  silent: ["no response", ["cross", "bad"]],
+  refused: ["error", ["diamond", "warn"]],
 };
 
 function Common({ node, state, barredForMs }: Node) {
@@ -84,7 +84,7 @@ function Common({ node, state, barredForMs }: Node) {
         <State mark={mark} text={text} />
         {state === "barred" && (
           <span class="block muted small">
-            {barredForMs > 0 ? `votes in ${age(barredForMs)}` : "votes with the next request"}
+            {barredForMs > 0 ? `starts voting in ${age(barredForMs)}` : "starts voting on the next request"}
           </span>
         )}
       </td>

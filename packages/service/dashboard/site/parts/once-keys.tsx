@@ -84,7 +84,7 @@ function ForgetAnswer({ answer }: { answer: Forgetting | null }) {
   if (answer === null || answer === "forgotten")
     return (
       <p class="said" role="status">
-        {answer && "The key was forgotten. Its next call runs again."}
+        {answer && "Key cleared. The next call with this key will run again."}
       </p>
     );
   return (
@@ -95,7 +95,7 @@ function ForgetAnswer({ answer }: { answer: Forgetting | null }) {
 }
 
 const STATES: Readonly<Record<ExplainedKey["state"], readonly [word: string, mark: MarkOf]>> = {
-  remembered: ["Remembered", RUN_MARKS.succeeded],
+  remembered: ["Stored", RUN_MARKS.succeeded],
   running: ["Running", RUN_MARKS.running],
   failed: ["Failed", RUN_MARKS.failed],
   interrupted: ["Interrupted", RUN_MARKS.abandoned],
@@ -114,10 +114,10 @@ function Card({
   const [word, mark] = STATES[state];
   const retryFails = retryStatus !== undefined && retryStatus >= 400;
   return (
-    <section class="card once-key" aria-label="A key of once">
+    <section class="card once-key" aria-label="Once key">
       <div class="lock-head">
         <h2>
-          <span class="muted small block">Key of once</span>
+          <span class="muted small block">Once key</span>
           <Text value={key} title={false} />
         </h2>
         {session.mayAdminister && (
@@ -125,10 +125,10 @@ function Card({
             type="button"
             class="danger"
             disabled={state === "running"}
-            title={state === "running" ? "It is running" : undefined}
+            title={state === "running" ? "You can't clear a key while its call is running" : undefined}
             onClick={onForget}
           >
-            Forget…
+            Clear…
           </button>
         )}
       </div>
@@ -140,7 +140,7 @@ function Card({
         <Time name="Started" at={startedAt} />
         <Time name="Ended" at={endedAt} />
         <Fact name="Attempts">{count(attempts)}</Fact>
-        <Time name="Kept until" at={keptUntil} />
+        <Time name="Expires" at={keptUntil} />
       </dl>
       {error !== null && (
         <div>
@@ -182,7 +182,7 @@ function StoredResult({ session, of }: { session: Session; of: string }) {
   return (
     <form onSubmit={submit}>
       <button type="submit" disabled={busy}>
-        Show the stored result
+        Show stored result
       </button>{" "}
       {wrong !== "" && <span role="alert">{wrong}</span>}
     </form>

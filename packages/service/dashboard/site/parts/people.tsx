@@ -40,7 +40,7 @@ export function HolderList({ holders, onRelease }: HolderListProps) {
               <Fact name="Time left">
                 <TimeLeft {...holder} full />
               </Fact>
-              <Fact name="Fence">
+              <Fact name="Fencing token">
                 <Fence value={holder.fence} />
               </Fact>
             </dl>
@@ -70,7 +70,7 @@ export function WaiterList({ waiters, waiting }: { waiters: readonly Waiter[]; w
               <Who {...named(waiter)} />
               <Share mode={waiter.mode} weight={waiter.weight} />
               <span class="muted">joined {age(now.value - waiter.since)} ago</span>
-              {waiter.gone && <span class="flag">gone</span>}
+              {waiter.gone && <span class="flag">stale</span>}
             </div>
             <Rest {...waiter} />
           </li>
@@ -78,12 +78,12 @@ export function WaiterList({ waiters, waiting }: { waiters: readonly Waiter[]; w
       </ol>
       {more}
       {more === null && waiting > waiters.length && (
-        <p class="muted">and {count(waiting - waiters.length)} more behind them</p>
+        <p class="muted">and {count(waiting - waiters.length)} more in the queue</p>
       )}
       {waiters.some(({ gone }) => gone) && (
         <p class="muted small">
-          Gone: its client has no connection any more, or it waited for longer than it wanted to. It stays in
-          the queue until it is its turn, and is skipped then.
+          Stale: the client disconnected or its wait timed out. A stale waiter stays in the queue until it
+          reaches the front, and is then skipped.
         </p>
       )}
     </>
@@ -95,7 +95,7 @@ function useFirst<T>(rows: readonly T[]) {
 }
 
 function Share({ mode, weight }: { mode: string; weight: number }) {
-  if (weight > 1 && mode !== "write") return <span class="kind">takes {count(weight)}</span>;
+  if (weight > 1 && mode !== "write") return <span class="kind">weight {count(weight)}</span>;
   if (mode === "exclusive" || mode === "mutex") return null;
   return <span class="kind">{mode}</span>;
 }

@@ -9,8 +9,8 @@ import { plural } from "./format.ts";
 import { Text } from "./text.tsx";
 
 const RESULT_TEXTS: Readonly<Record<RunManyAgainAnswer["runs"][number]["state"] | "unchanged", string>> = {
-  reopened: "can run again: its next delivery runs it",
-  succeeded: "has succeeded in the meantime, so nothing was changed",
+  reopened: "will run again on its next delivery",
+  succeeded: "has since succeeded, so nothing was changed",
   running: "is running, so nothing was changed",
   unknown: "is no longer stored, so its next delivery will run it anyway",
   unchanged: "was not changed",
@@ -53,7 +53,7 @@ export function RunAgainDialog({ session, runs: given, onClose }: Props) {
       title={
         runs.length === 1 ? "Run this occurrence again?" : `Run ${plural(runs.length, "occurrence")} again?`
       }
-      verb={isDone ? undefined : `Allow ${runs.length === 1 ? "it" : "them"} to run`}
+      verb={isDone ? undefined : `Allow ${runs.length === 1 ? "rerun" : "reruns"}`}
       leave={isDone ? "Close" : "Cancel"}
       disabled={left.value.size === 0}
       send={again}
@@ -84,9 +84,9 @@ export function RunAgainDialog({ session, runs: given, onClose }: Props) {
           </li>
         ))}
       </ul>
-      {force && !isDone && <p>It has succeeded, so its work will be done a second time.</p>}
+      {force && !isDone && <p>This occurrence already succeeded, so the job will run a second time.</p>}
       {!isDone && (
-        <p>This resets the attempts, so that the next delivery of the occurrence runs. It starts nothing.</p>
+        <p>This resets the attempt count so the occurrence's next delivery runs. It doesn't start a run.</p>
       )}
       {listWays([...left.value]).map((way) => (
         <RunNow way={way} key={way.advice} />

@@ -29,7 +29,7 @@ export function RunCalendar({ calendar, unit, chosen, onChoose }: Props) {
     <div
       class="calendar"
       role="group"
-      aria-label={`Runs by ${unit}. Use the arrow keys to move between them.`}
+      aria-label={`Runs by ${unit}. Use the arrow keys to navigate.`}
       ref={place}
       style={{ "--columns": columns }}
       onKeyDown={move}

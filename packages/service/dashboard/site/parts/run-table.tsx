@@ -28,13 +28,13 @@ export function RunTable({ runs, session }: { runs: readonly Run[]; session: Ses
       )}
       <Table
         class="events runs"
-        caption="Runs of this job, latest first"
+        caption="Job runs, newest first"
         columns={[
           "Occurrence",
           "State",
           ["Attempt", "wide number"],
           ["Started", "wide"],
-          ["Took", "number"],
+          ["Duration", "number"],
           ["Host", "wide"],
         ]}
       >
@@ -106,7 +106,7 @@ function Details({ run: { error, metadata } }: { run: Run }) {
       {(cut || metadata !== null) && (
         <details>
           <summary>
-            {cut ? (metadata === null ? "Whole error" : "Whole error, metadata") : "Metadata"}
+            {cut ? (metadata === null ? "Full error" : "Full error and metadata") : "Metadata"}
           </summary>
           {cut && <ErrorText error={error} />}
           {metadata !== null && <Metadata value={metadata} />}
@@ -117,11 +117,11 @@ function Details({ run: { error, metadata } }: { run: Run }) {
 }
 
 const WHY: Readonly<Record<NonNullable<Run["why"]>, string>> = {
-  succeeded: "it had already succeeded",
-  running: "it was running elsewhere",
+  succeeded: "already succeeded",
+  running: "already running elsewhere",
   "too-soon": "too soon after another run",
-  overlap: "another run of the job was active",
-  exhausted: "its attempts were used up",
+  overlap: "another run of this job was in progress",
+  exhausted: "no attempts left",
 };
 
 function why(run: Run): string {

@@ -40,7 +40,7 @@ export function Stuck({ session }: { session: Session }) {
       />
       <Card
         title="Longest held"
-        none="No lock is held."
+        none="No locks are held."
         lines={longestHeld.map((lock) => ({
           name: lock.name,
           value: lock.holder === undefined ? "" : since(lock.holder.since),
@@ -48,8 +48,8 @@ export function Stuck({ session }: { session: Session }) {
         }))}
       />
       <Card
-        title="Recent losses"
-        none="No lease was lost in the last 24 hours."
+        title="Recently lost leases"
+        none="No leases were lost in the last 24 hours."
         lines={losses.map((event) => ({
           name: event.name,
           tone: "bad",
@@ -60,7 +60,7 @@ export function Stuck({ session }: { session: Session }) {
       <Card
         title="Jobs with problems"
         about={describeJobs(data)}
-        none={data.jobs.total === 0 ? "There are no jobs." : "No job has failed or is overdue."}
+        none={data.jobs.total === 0 ? "No jobs." : "No failed or overdue jobs."}
         lines={data.jobs.worst.map((job) => ({
           name: job.job,
           kind: "jobs",
@@ -82,8 +82,8 @@ function describeJobs({ asOf, jobs: { inTrouble, complete, readAt } }: StuckBody
 }
 
 function describeQueue({ waitingSince, gone = 0 }: LockRow): string {
-  const others = gone === 0 ? "" : `; ${count(gone)} more are gone`;
-  return waitingSince === undefined ? "" : `the first for ${age(now.value - waitingSince)}${others}`;
+  const others = gone === 0 ? "" : `; plus ${count(gone)} stale`;
+  return waitingSince === undefined ? "" : `longest wait: ${age(now.value - waitingSince)}${others}`;
 }
 
 function heldBy({ holder }: LockRow): string {

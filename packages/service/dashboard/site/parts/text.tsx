@@ -72,7 +72,7 @@ export function Who({ hash, metadata, actor }: WhoProps) {
           <Text value={name} />{" "}
         </span>
       ))}
-      <code class="who" title={`SHA-1 of the attempt: ${hash}`}>
+      <code class="who" title={`Attempt hash (SHA-1): ${hash}`}>
         {hash.slice(0, 8)}
       </code>
     </span>

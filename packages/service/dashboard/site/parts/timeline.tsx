@@ -50,7 +50,7 @@ export function Timeline({ events, inspection }: Props) {
       <div class="card-head">
         <h2 id="timeline">Timeline</h2>
         <Choice
-          label="Time shown"
+          label="Time range"
           options={WINDOWS}
           value={minutes}
           onChoose={(chosen) => choose({ minutes: String(chosen) })}
@@ -59,11 +59,11 @@ export function Timeline({ events, inspection }: Props) {
       <Spans spans={spans} windowMs={minutes * MINUTE_MS} />
       <Legend
         of={[
-          ["waits", ["bar", "waiting"]],
-          ["holds", ["square", "accent"]],
-          ["shares it", ["square", "second"]],
+          ["waiting", ["bar", "waiting"]],
+          ["held", ["square", "accent"]],
+          ["held (shared)", ["square", "second"]],
           ["expired", ENDINGS.expired],
-          ["lost or broken", ENDINGS.lost],
+          ["lost or force released", ENDINGS.lost],
           ["gave up", ENDINGS.withdrawn],
         ]}
       />
@@ -96,7 +96,7 @@ function Spans({ spans, windowMs }: { spans: readonly Span[]; windowMs: number }
       </Chart>
       {hidden > 0 && (
         <p class="muted small">
-          {plural(hidden, "more row")} of {lanes.length > MAX_LANES ? "holds and waits" : "waits"}.
+          {plural(hidden, "more row")} of {lanes.length > MAX_LANES ? "holds and waits" : "waits"} not shown.
         </p>
       )}
     </>
@@ -133,7 +133,7 @@ function summary(spans: readonly Span[]): string {
   const lost = spans.filter(
     ({ ending }) => ending === "lost" || ending === "expired" || ending === "broken",
   ).length;
-  return `Timeline: ${held} held, ${waited} waited, ${lost} lost. The events below have the details.`;
+  return `Timeline: ${held} held, ${waited} waited, ${lost} lost. See the Events table for details.`;
 }
 
 function describe(span: Span, at: number): string {
@@ -144,11 +144,11 @@ function describe(span: Span, at: number): string {
     ...(span.heldFrom === undefined
       ? []
       : [`Held ${duration((span.endedAt ?? at) - span.heldFrom)} from ${time(span.heldFrom)}`]),
-    span.endedAt === undefined ? (span.heldFrom === undefined ? "Waits" : "Holds it now") : ended(span),
+    span.endedAt === undefined ? (span.heldFrom === undefined ? "Waiting" : "Currently held") : ended(span),
   ].join("\n");
 }
 
 function ended({ ending, reason }: Span): string {
-  const word = ending === undefined ? "Gone" : ending[0]?.toUpperCase() + ending.slice(1);
+  const word = ending === undefined ? "Left the queue" : ending[0]?.toUpperCase() + ending.slice(1);
   return reason === undefined ? word : `${word}: ${plain(reason)}`;
 }

@@ -39,10 +39,10 @@ export function Trouble({ error }: { error: ApiError | null }) {
 }
 
 function headline({ status, retryAfterMs }: ApiError): string {
-  if (status === 0) return "What you see may be out of date.";
-  if (status === 403) return "Your key may not see this.";
-  if (status === 429) return `Too many requests: waiting ${duration(retryAfterMs ?? 1000)}.`;
-  return "This could not be refreshed.";
+  if (status === 0) return "This data may be out of date.";
+  if (status === 403) return "Your key doesn't have permission to view this.";
+  if (status === 429) return `Too many requests. Retrying in ${duration(retryAfterMs ?? 1000)}.`;
+  return "Couldn't refresh this data.";
 }
 
 export function Empty({ title, children }: { title: string; children?: ComponentChildren }) {

@@ -14,14 +14,14 @@ type Recorded = Pick<Run, "job" | "occurrence" | "host" | "metadata">;
 export function listWays(runs: readonly Recorded[]): Way[] {
   const ways = [
     {
-      advice: "To run it now, complete this line with the job's command, database and namespace:",
+      advice: "To run the job now, fill in its command, database, and namespace, then run:",
       lines: [...new Set(runs.filter(isCommand).map(commandOf))],
     },
     {
       advice:
-        "To run it now, make this call in a protected route of your app or Worker, with the job's store and namespace. " +
-        "In place of work(env, run), call the async function that does the job. Do not call a scheduled handler: " +
-        "what it passes to waitUntil would count as a success, even if it fails.",
+        "To run the job now, make this call from a protected route of your app or Worker, with the job's store and namespace. " +
+        "Replace work(env, run) with a call to the job's async function. Don't call a scheduled handler, because " +
+        "any work it passes to waitUntil would be recorded as successful even if that work fails.",
       lines: [...new Set(runs.filter((run) => !isCommand(run)).map(callOf))],
     },
   ];

@@ -15,7 +15,7 @@ const ago = (at: number) => `${100 - at} s`;
 const full = { error: "Error: no space left\n    at backup" };
 
 test.each([
-  ["an old success", true, [run("succeeded", 10)], "missed", /^nothing has run for 90 s: check/],
+  ["an old success", true, [run("succeeded", 10)], "missed", /^hasn't run for 90 s; check/],
   ["a failure", true, [run("failed", 20, full), run("succeeded", 10)], "failed", /^Error: no space left$/],
   [
     "an error that begins with an empty line",
@@ -25,7 +25,7 @@ test.each([
     /^Error: Invalid call$/,
   ],
   ["a skipped delivery after it", false, [run("skipped", 30), run("failed", 20, full)], "failed", /no space/],
-  ["a killed process", false, [run("abandoned", 20)], "abandoned", /^a run was cut off/],
+  ["a killed process", false, [run("abandoned", 20)], "abandoned", /^a run was interrupted/],
   ["a run that is due and succeeded", false, [run("succeeded", 10)], "succeeded", undefined],
 ] as const)("%s: overdue %s", (_, overdue, runs, state, problem) => {
   const job = { overdue, lastSucceededAt: 10, runs };

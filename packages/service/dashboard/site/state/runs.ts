@@ -74,10 +74,10 @@ export function describeProblem(job: Job, ago: (at: number) => string): string |
   const { lastSucceededAt, runs = [], error = findLatest(runs)?.error } = job;
   if (error) return headline(error);
   const state = stateOfJob(job);
-  if (state !== "missed") return state === "failed" ? "a run failed without an error" : "a run was cut off";
+  if (state !== "missed") return state === "failed" ? "a run failed (no message)" : "a run was interrupted";
   return lastSucceededAt === null
     ? "has never succeeded"
-    : `nothing has run for ${ago(lastSucceededAt)}: check the scheduler`;
+    : `hasn't run for ${ago(lastSucceededAt)}; check the scheduler`;
 }
 
 /** Whether this is its occurrence's latest run. Expects runs sorted newest first. */

@@ -27,20 +27,20 @@ export const outage: Signal<ApiError | null> = signal(null);
 /** @throws ApiError if sign-in fails. */
 export async function signIn(credentials: Credentials): Promise<void> {
   if (!/^[\x21-\x7e]+$/.test(credentials.key))
-    throw new ApiError(0, "no-key", "This is not a key. Keys contain no spaces or special characters.");
+    throw new ApiError(0, "no-key", "Invalid API key. Keys can't contain spaces or special characters.");
   begin(credentials, await open(credentials));
 }
 
 const ADVICE: Readonly<Record<string, string>> = {
-  401: "This key is not valid here. It may be mistyped, expired or revoked.",
+  401: "This API key isn't valid for this service. It may be mistyped, expired, or revoked.",
   429: "Too many requests with this key. Wait a moment, then try again.",
-  unreachable: "The service does not answer. Check the network, then try again.",
+  unreachable: "The service isn't responding. Check your connection, then try again.",
 };
 
 async function open(credentials: Credentials): Promise<Session> {
   const api = new Api(credentials, () => {
     if (session.value?.api === api)
-      signOut("The key was refused because it has expired or was revoked. Sign in with another one.");
+      signOut("Your API key has expired or been revoked. Sign in with another key.");
   });
   const me = await api.get<Me>("/v1/me").catch((error: ApiError) => {
     error.message = ADVICE[error.status] ?? ADVICE[error.code] ?? error.message;

@@ -10,20 +10,20 @@ export function AuditView({ session }: { session: Session }) {
   const audit = useAnswer<{ entries: AuditEntry[] }>(session, "/v1/audit", { limit: 200 }, pace);
   return (
     <>
-      <Title>Audit</Title>
-      <p class="muted">Administrative actions and refusals: the last 200, latest first.</p>
+      <Title>Audit log</Title>
+      <p class="muted">The last 200 admin actions and denied requests, newest first.</p>
       <Loaded from={audit}>
         {({ entries }) =>
           entries.length === 0 ? (
-            <Empty title="Nothing yet.">
-              Created and revoked keys, broken locks, forgotten keys of once and refused requests are listed
-              here.
+            <Empty title="No entries yet.">
+              Created and revoked API keys, force-released locks, cleared once keys, and denied requests
+              appear here.
             </Empty>
           ) : (
             <Table
               class="events"
-              caption="The audit log, latest first"
-              columns={["Time", "What", "By", "Of", ["Reason", "wide"]]}
+              caption="Audit log, newest first"
+              columns={["Time", "Action", "Actor", "Target", ["Reason", "wide"]]}
             >
               {entries.toReversed().map((entry) => (
                 <tr key={entry.id}>

@@ -52,7 +52,7 @@ export function JobView({ session, name }: { session: Session; name: string }) {
                 <Runs runs={data.runs} session={session} />
               </>
             )}
-            <p class="muted small">Refreshes every 10 s while this tab is used.</p>
+            <p class="muted small">Refreshes every 10 s while this tab is active.</p>
           </>
         )}
       </Loaded>
@@ -69,14 +69,14 @@ function Summary({ history, name }: { history: JobDetails; name: string }) {
       <Fact name="Last success">
         <FromNow at={history.lastSucceededAt} none="none" />
       </Fact>
-      <Fact name="Next">
-        <FromNow at={history.nextAt} none="not known" />
+      <Fact name="Next run">
+        <FromNow at={history.nextAt} none="unknown" />
       </Fact>
       <Fact name="Schedule">
         <ScheduleText {...history} />
       </Fact>
-      <Fact name="Its lock">
-        <a {...linkTo("locks", `cron:${name}`)}>Show its holder</a>
+      <Fact name="Lock">
+        <a {...linkTo("locks", `cron:${name}`)}>View lock</a>
       </Fact>
     </dl>
   );
@@ -95,7 +95,7 @@ function Runs({ runs, session }: { runs: readonly Run[]; session: Session }) {
         <div class="card-head">
           <h2 id="calendar">Calendar</h2>
           <Choice
-            label="Slots of"
+            label="Group by"
             options={CHOICES}
             value={unit}
             onChoose={(picked) => {
@@ -111,8 +111,8 @@ function Runs({ runs, session }: { runs: readonly Run[]; session: Session }) {
         )}
         <Legend of={Object.entries(RUN_MARKS)} />
         <p class="muted small">
-          By the time each run was scheduled for, in your time zone. Choose one to list its runs.
-          {calendar.older > 0 && ` ${plural(calendar.older, "run")} are older than this view.`}
+          Runs are grouped by scheduled time, in your time zone. Select a cell to list its runs.
+          {calendar.older > 0 && ` ${plural(calendar.older, "older run")} not shown.`}
         </p>
       </section>
       {listEnded(runs).length > 0 && (
@@ -123,7 +123,7 @@ function Runs({ runs, session }: { runs: readonly Run[]; session: Session }) {
       )}
       <section class="card" aria-labelledby="runs">
         <div class="card-head">
-          <h2 id="runs">{slot === undefined ? "Runs" : `Runs of ${slotName(unit, slot.from)}`}</h2>
+          <h2 id="runs">{slot === undefined ? "Runs" : `Runs for ${slotName(unit, slot.from)}`}</h2>
           {slot !== undefined && (
             <button type="button" onClick={() => choose(null)}>
               Show all {runs.length}
@@ -180,5 +180,5 @@ function summary(ended: readonly Ended[]): string {
   const lengths = ended.map(({ ms }) => ms).sort((a, b) => a - b);
   const [shortest = 0] = lengths;
   const middle = lengths[lengths.length >> 1] ?? 0;
-  return `How long ${ended.length} runs took: from ${duration(shortest)} to ${duration(lengths.at(-1) ?? 0)}, half of them up to ${duration(middle)}. The table of runs has each.`;
+  return `Durations of ${ended.length} runs: ${duration(shortest)} to ${duration(lengths.at(-1) ?? 0)}, median ${duration(middle)}. See the Runs table for details.`;
 }

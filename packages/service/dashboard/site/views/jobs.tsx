@@ -36,7 +36,7 @@ export function JobsView({ session }: { session: Session }) {
         )}
       </div>
       <search class="filters">
-        <Search choice="begins" label="Job begins with" most={256} placeholder="nightly" />
+        <Search choice="begins" label="Job name starts with" most={256} placeholder="nightly" />
       </search>
       <Loaded from={page} rows={6}>
         {(data) => (
@@ -51,7 +51,7 @@ export function JobsView({ session }: { session: Session }) {
                 {data.rows.length > 0 && summary(data, pages.before)}
               </p>
               <Pager pages={pages} cursor={data.cursor} />
-              <p class="muted small">Refreshes every 30 s while this tab is used.</p>
+              <p class="muted small">Refreshes every 30 s while this tab is active.</p>
             </footer>
           </>
         )}
@@ -66,7 +66,7 @@ export function JobsView({ session }: { session: Session }) {
 function summary({ rows, cursor }: JobList, before: number): string {
   const jobs = plural(rows.length, "job");
   if (before === 0 && cursor === undefined) return `${jobs}.`;
-  return `Page ${count(before + 1)}: ${jobs}${cursor === undefined ? ", the last page" : ""}.`;
+  return `Page ${count(before + 1)}: ${jobs}${cursor === undefined ? " (last page)" : ""}.`;
 }
 
 interface NothingProps {
@@ -76,16 +76,16 @@ interface NothingProps {
 }
 
 function NothingFound({ searched, first, page }: NothingProps) {
-  if (page.cursor !== undefined) return <Empty title="None on this page; there are more pages." />;
-  if (searched) return <Empty title="No job has this prefix." />;
-  if (!first) return <Empty title="This page has no jobs any more." />;
+  if (page.cursor !== undefined) return <Empty title="No jobs on this page. Try the next page." />;
+  if (searched) return <Empty title="No jobs match this prefix." />;
+  if (!first) return <Empty title="There are no longer any jobs on this page." />;
   return (
-    <Empty title="No job has run yet.">
+    <Empty title="No jobs have run yet.">
       <div>
-        <p>Two lines create a job, and each of its occurrences runs once:</p>
+        <p>Add these two lines to create a job that runs once per scheduled time:</p>
         <pre class="example">
           <code>
-            {"const cron = createCron({ store }); // of holdfast/cron\n"}
+            {"const cron = createCron({ store }); // from holdfast/cron\n"}
             {'await cron.run({ job: "nightly", schedule: "0 2 * * *" }, () => work());'}
           </code>
         </pre>

@@ -39,14 +39,14 @@ export function KeysView({ session }: { session: Session }) {
         </button>
       </div>
       <search class="filters">
-        <Search choice="contains" label="Find a key" most={100} />
+        <Search choice="contains" label="Search keys" most={100} />
       </search>
       <Loaded from={keys}>
         {(data) => (
           <>
             {data.keys.length === 0 ? (
-              <Empty title={contains === "" ? "No keys yet." : "No key has this label."}>
-                Create one for each program, with only the rights that it needs.
+              <Empty title={contains === "" ? "No keys yet." : "No matching keys."}>
+                Create a key for each app, with only the permissions it needs.
               </Empty>
             ) : (
               <KeyTable
@@ -57,7 +57,7 @@ export function KeysView({ session }: { session: Session }) {
             {data.total > 0 && (
               <footer class="table-foot">
                 <p class="muted" aria-live="polite">
-                  {plural(data.total, "key")}, the latest first.
+                  {plural(data.total, "key")}, newest first.
                 </p>
                 <Pager pages={pages} cursor={data.cursor} />
               </footer>
@@ -98,10 +98,10 @@ function KeyTable({ keys, onRevoke }: { keys: readonly KeyInfo[]; onRevoke: (key
       caption="API keys"
       columns={[
         "Key",
-        "May",
-        ["Names", "wide"],
+        "Scopes",
+        ["Prefixes", "wide"],
         ["Limits", "wide"],
-        ["Made", "wide"],
+        ["Created", "wide"],
         ["Last used", "wide"],
         <th scope="col" key="revoke">
           <span class="unseen">Revoke</span>
@@ -155,8 +155,8 @@ function KeyTable({ keys, onRevoke }: { keys: readonly KeyInfo[]; onRevoke: (key
 function describeLimits({ maxTtlMs, rateLimit, expiresAt }: KeyInfo): string {
   const limits = [
     ...(maxTtlMs === undefined ? [] : [`leases up to ${duration(maxTtlMs)}`]),
-    ...(rateLimit === undefined ? [] : [`${rateLimit.requests} requests in ${duration(rateLimit.windowMs)}`]),
-    ...(expiresAt === undefined ? [] : [`until ${day(expiresAt)}`]),
+    ...(rateLimit === undefined ? [] : [`${rateLimit.requests} requests / ${duration(rateLimit.windowMs)}`]),
+    ...(expiresAt === undefined ? [] : [`expires ${day(expiresAt)}`]),
   ];
   return limits.length === 0 ? "none" : limits.join(", ");
 }

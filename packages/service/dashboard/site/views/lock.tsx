@@ -67,7 +67,7 @@ export function LockView({ session, name }: { session: Session; name: string }) 
             type="button"
             class="danger"
             disabled={!lock.held}
-            title={lock.held ? undefined : "It is not held"}
+            title={lock.held ? undefined : "This lock isn't held"}
             onClick={() => (breaking.value = {})}
           >
             Force release…
@@ -109,7 +109,7 @@ export function LockView({ session, name }: { session: Session; name: string }) 
             {lock.nodes !== undefined && <NodeVotes nodes={lock.nodes} />}
             <EventList events={events} error={history.error.value} />
             <p class="muted small">
-              Refreshes after each event of this lock, otherwise every 5 s, while this tab is used.
+              While this tab is active, refreshes after each event on this lock, and otherwise every 5 s.
             </p>
           </>
         )}
@@ -140,7 +140,7 @@ function mayBeKey({ name, kind }: InspectionBody): boolean {
 function queueText({ waiting, waiters }: InspectionBody): string {
   const gone = waiters.filter((waiter) => waiter.gone).length;
   if (waiting === 0) return "empty";
-  return `${plural(waiting - gone, "waiter")}${gone === 0 ? "" : `, and ${count(gone)} gone`}`;
+  return `${plural(waiting - gone, "waiter")}${gone === 0 ? "" : `, plus ${count(gone)} stale`}`;
 }
 
 function Summary({ lock }: { lock: InspectionBody }) {
@@ -161,7 +161,7 @@ function Summary({ lock }: { lock: InspectionBody }) {
         </Fact>
       )}
       <Fact name="Queue">{queueText(lock)}</Fact>
-      <Fact name="Last fence">
+      <Fact name="Last fencing token">
         {lock.lastFence === 0 ? <span class="muted">none</span> : <Fence value={lock.lastFence} />}
       </Fact>
     </dl>

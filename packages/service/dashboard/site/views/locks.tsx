@@ -51,8 +51,8 @@ export function LocksView({ session }: { session: Session }) {
     <>
       <Title>Locks</Title>
       <search class="filters">
-        <Search choice="begins" label="Name begins with" most={512} placeholder="invoice:" />
-        <Search choice="contains" label="and contains" most={512} placeholder="any text" />
+        <Search choice="begins" label="Name starts with" most={512} placeholder="invoice:" />
+        <Search choice="contains" label="Name contains" most={512} placeholder="any text" />
         <Search choice="holder" label="Held by" most={100} placeholder="host or key" />
         <label>
           <span>Kind</span>
@@ -75,7 +75,7 @@ export function LocksView({ session }: { session: Session }) {
             checked={queue === "waiting"}
             onChange={({ currentTarget }) => choose({ queue: currentTarget.checked ? "waiting" : "" })}
           />
-          <span>With a queue</span>
+          <span>Has waiters</span>
         </label>
       </search>
       {!isNarrow(filter) && sort === "name" && from === undefined && <Stuck session={session} />}
@@ -98,8 +98,8 @@ export function LocksView({ session }: { session: Session }) {
           </p>
           <Pager pages={pages} cursor={data.cursor} />
           <p class="muted small">
-            Refreshes after events of these locks (at most every 2 s), otherwise every 10 s, while this tab is
-            used.
+            While this tab is active, refreshes after events on these locks (at most every 2 s), and otherwise
+            every 10 s.
           </p>
         </footer>
       )}
@@ -109,29 +109,29 @@ export function LocksView({ session }: { session: Session }) {
 
 function summary(page: LockPageBody, isSearch: boolean, before: number): string {
   const { locks, total = locks.length, cursor, complete = true } = page;
-  const among = complete ? "" : " as far as known";
+  const among = complete ? "" : " (list may be incomplete)";
   if (isSearch && before === 0) return `${plural(total, "match", "matches")} among the locks in use${among}.`;
   if (before === 0 && cursor === undefined) return `${plural(total, "lock")} in use${among}.`;
-  return `Page ${count(before + 1)}: ${plural(locks.length, "lock")} of ${count(total)}${among}${cursor === undefined ? ", the last page" : ""}.`;
+  return `Page ${count(before + 1)}: ${plural(locks.length, "lock")} of ${count(total)}${among}${cursor === undefined ? " (last page)" : ""}.`;
 }
 
 function NothingFound({ filter, first }: { filter: Filter; first: boolean }) {
   const { prefix, contains, kind, holder, queue } = filter;
-  if (`${contains}${kind}${holder}${queue}` !== "") return <Empty title="No lock in use matches." />;
+  if (`${contains}${kind}${holder}${queue}` !== "") return <Empty title="No matching locks are in use." />;
   if (prefix !== "")
     return (
-      <Empty title="No lock in use has this prefix.">
+      <Empty title="No locks with this prefix are in use.">
         <a {...linkTo("locks", prefix)}>
-          Look at <Text value={prefix} title={false} /> anyway
+          View <Text value={prefix} title={false} /> anyway
         </a>
       </Empty>
     );
-  if (!first) return <Empty title="This page has no locks any more." />;
+  if (!first) return <Empty title="There are no longer any locks on this page." />;
   return (
     <Empty title="No locks are in use.">
       <p>
-        Acquire one, and it appears here: <code>POST /v1/locks/my-first-lock/acquire</code>. The{" "}
-        <a href="./docs">API reference</a> has the rest.
+        Acquire a lock to see it here: <code>POST /v1/locks/my-first-lock/acquire</code>. See the{" "}
+        <a href="./docs">API reference</a> for details.
       </p>
     </Empty>
   );

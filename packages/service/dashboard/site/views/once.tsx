@@ -10,8 +10,8 @@ import { choices, choose } from "../state/route.ts";
 import type { Session } from "../state/session.ts";
 
 const WAYS = [
-  ["A key of once", ""],
-  ["A request", "request"],
+  ["Once key", ""],
+  ["HTTP request", "request"],
 ] as const;
 
 export function OnceView({ session }: { session: Session }) {
@@ -19,9 +19,9 @@ export function OnceView({ session }: { session: Session }) {
   return (
     <>
       <Title>Once</Title>
-      <p class="muted">Find out why a webhook or a request was skipped, and let it run again.</p>
+      <p class="muted">Find out why a webhook or request was skipped, and allow it to run again.</p>
       <div>
-        <Choice label="What to find" options={WAYS} value={find} onChoose={(way) => choose({ find: way })} />
+        <Choice label="Search by" options={WAYS} value={find} onChoose={(way) => choose({ find: way })} />
       </div>
       {find === "request" ? <ByRequest session={session} /> : <ByKey session={session} />}
     </>
@@ -35,14 +35,14 @@ function ByKey({ session }: { session: Session }) {
       <search>
         <Search
           choice="key"
-          label="The whole key, as your application wrote it"
+          label="Full key, exactly as your application passes it"
           most={512}
           placeholder="payments:evt_1"
         />
       </search>
       {key !== "" && (
         <Found session={session} keys={keysMeantBy(key)}>
-          It is new, has expired or was forgotten, so its next call runs. Keys of isFirst are not shown.
+          The key is new, expired, or cleared, so the next call will run. Keys used with isFirst aren't shown.
         </Found>
       )}
     </>
@@ -57,7 +57,7 @@ function ByRequest({ session }: { session: Session }) {
       throw new ApiError(
         0,
         "insecure",
-        "The browser hashes a caller only on a page with https, or on localhost.",
+        "This search requires HTTPS or localhost, because the browser can't hash the Caller value otherwise.",
       );
     keys.value = await possibleOnceKeys(String(form.get("caller")), String(form.get("key")));
   });
@@ -70,7 +70,7 @@ function ByRequest({ session }: { session: Session }) {
         </label>
         <label>
           <span>
-            Caller <span class="muted">(the whole Authorization header, or what scope returns)</span>
+            Caller <span class="muted">(full Authorization header, or your scope function's result)</span>
           </span>
           <input name="caller" type="password" required autocomplete="off" />
         </label>
@@ -78,7 +78,7 @@ function ByRequest({ session }: { session: Session }) {
           Find
         </button>
       </form>
-      <p class="muted small">The caller does not leave this tab.</p>
+      <p class="muted small">The Caller value is hashed in your browser and never leaves this tab.</p>
       {wrong !== "" && (
         <p class="notice" data-tone="bad" role="alert">
           {wrong}
@@ -86,7 +86,7 @@ function ByRequest({ session }: { session: Session }) {
       )}
       {keys.value !== null && (
         <Found session={session} keys={keys.value}>
-          The caller and the key must be exactly those of the request. If they are, its next try runs.
+          The caller and key must match the original request exactly. If they do, the next retry will run.
         </Found>
       )}
     </>
@@ -94,16 +94,16 @@ function ByRequest({ session }: { session: Session }) {
 }
 
 function Found({ session, keys, children }: { session: Session; keys: readonly string[]; children: string }) {
-  if (keys.length === 0) return <Empty title="This is too long for a key of once." />;
+  if (keys.length === 0) return <Empty title="This value is too long to be a once key." />;
   if (!keys.some((key) => mayReadKey(session, key)))
     return (
-      <Empty title="Your key may not see this.">
-        It needs a prefix that allows once: followed by the key.
+      <Empty title="Your API key doesn't have permission to view this.">
+        One of your API key's prefixes must match "once:" followed by the key you're looking up.
       </Empty>
     );
   return (
     <OnceKeys session={session} keys={keys}>
-      <Empty title="Nothing is remembered for this key.">{children}</Empty>
+      <Empty title="Nothing is stored for this key.">{children}</Empty>
     </OnceKeys>
   );
 }

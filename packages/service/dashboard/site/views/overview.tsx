@@ -27,7 +27,7 @@ export function OverviewView({ session }: { session: Session }) {
       <div class="card-head">
         <Title>Overview</Title>
         <Choice
-          label="Time shown"
+          label="Time range"
           options={SPANS}
           value={shownMinutes}
           onChoose={(chosen) => choose({ minutes: String(chosen) })}
@@ -57,26 +57,26 @@ interface PlotProps {
 
 const PLOTS: readonly PlotProps[] = [
   {
-    title: "Grants per minute",
-    about: "Contended: grants after a wait, and waits that ended without a grant.",
+    title: "Acquisitions per minute",
+    about: "Contended counts acquisitions that had to wait, plus waits that timed out.",
     lines: [
-      ["Grants", "accent", ({ grants }) => grants],
+      ["Acquisitions", "accent", ({ grants }) => grants],
       ["Contended", "second", ({ contended }) => contended],
     ],
     counts: true,
   },
   {
-    title: "Wait for a grant",
-    about: "Of all grants, including those without a wait.",
+    title: "Wait time",
+    about: "Across all acquisitions, including those that didn't wait.",
     lines: [
       ["p50", "accent", ({ waitP50Ms }) => waitP50Ms],
       ["p99", "second", ({ waitP99Ms }) => waitP99Ms],
     ],
   },
   {
-    title: "Losses per minute",
+    title: "Lost leases per minute",
     about: "Leases that ended before they were released.",
-    lines: [["Losses", "bad", ({ losses }) => losses]],
+    lines: [["Lost leases", "bad", ({ losses }) => losses]],
     counts: true,
   },
 ];
@@ -95,11 +95,11 @@ function Plots({ data }: { data: OverviewBody }) {
   return (
     <>
       <dl class="facts big">
-        <Fact name="Grants">{count(grants)}</Fact>
+        <Fact name="Acquisitions">{count(grants)}</Fact>
         {/* `contended` includes unsuccessful waits, so it can exceed `grants`. */}
         <Fact name="Contention">{percent(contended / Math.max(grants, contended, 1))}</Fact>
         <Fact name="Worst p99 wait">{worstWaitMs < 0 ? "–" : duration(worstWaitMs)}</Fact>
-        <Fact name="Losses">
+        <Fact name="Lost leases">
           <span data-tone={losses > 0 ? "bad" : undefined}>{count(losses)}</span>
         </Fact>
       </dl>
@@ -113,7 +113,7 @@ function Plots({ data }: { data: OverviewBody }) {
           <Plot {...plot} minutes={data.minutes} key={plot.title} />
         ))}
       </div>
-      <p class="muted small">Refreshes every 30 s while this tab is used.</p>
+      <p class="muted small">Refreshes every 30 s while this tab is active.</p>
     </>
   );
 }
@@ -157,7 +157,7 @@ function Plot({ title, about, lines, counts, minutes }: PlotProps & { minutes: r
         </div>
       </Chart>
       <details>
-        <summary>As a table</summary>
+        <summary>View as table</summary>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable content must be reachable by keyboard. */}
         <section class="scroll" tabIndex={0} aria-label={`${title}, as a table`}>
           <Table columns={["Minute", ...lines.map(([label]) => [label, "number"] as const)]}>

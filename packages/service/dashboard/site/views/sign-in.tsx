@@ -29,10 +29,10 @@ export function SignInView() {
           />
         </label>
         <details>
-          <summary>Another tenant</summary>
+          <summary>Use another tenant</summary>
           <label>
             <span>
-              Tenant <span class="muted">(with the operator's key only)</span>
+              Tenant <span class="muted">(operator key only)</span>
             </span>
             <input name="tenant" pattern={TENANT_PATTERN} autocomplete="off" spellcheck={false} />
           </label>
@@ -45,7 +45,8 @@ export function SignInView() {
         </button>
         <p class="muted small">
           A key with <code>locks:read</code> can read locks, and one with <code>locks:admin</code> can also
-          break locks and manage keys. It is stored in this tab only, until you sign out or close it.
+          force release locks and manage keys. Your key is stored only in this tab, until you sign out or
+          close the tab.
         </p>
         <p class="small">
           <a href="./docs">API reference</a>
