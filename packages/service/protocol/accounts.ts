@@ -10,7 +10,7 @@ export const tenant = z
   .string()
   .regex(
     /^[a-z0-9](?:[a-z0-9-]{0,30}[a-z0-9])?$/,
-    "must be 1 to 32 of a-z 0-9 -, without - at the start or end",
+    "must be 1 to 32 lowercase letters, digits, or hyphens, and must not start or end with a hyphen",
   )
   .openapi({ example: "acme" });
 
@@ -28,20 +28,20 @@ const rights = {
     .array(prefix)
     .min(1)
     .max(20)
-    .describe('The key can only use names with one of these prefixes. [""] allows all names.'),
+    .describe('The key can only use lock names that start with one of these prefixes. [""] allows all names.'),
   maxTtlMs: ttlMs
     .optional()
     .describe(
-      "The longest lease that the key can acquire. Default: until five minutes after the key expires.",
+      "The longest lease the key can acquire. By default, a lease can last until five minutes after the key expires.",
     ),
-  rateLimit: rateLimit.optional().describe("A sliding window. Default: no limit."),
+  rateLimit: rateLimit.optional().describe("A sliding-window rate limit. Default: no limit."),
 };
 
 /** Request schema for creating an API key. */
 export const createKeyBody = z
   .strictObject({
     label: z.string().trim().min(1).max(100),
-    tenant: tenant.optional().describe("Only the operator's key may name another tenant than its own."),
+    tenant: tenant.optional().describe("Only the operator key can specify a tenant other than its own."),
     ...rights,
     prefixes: rights.prefixes.default([""]),
     expiresAt: moment.optional(),
@@ -54,31 +54,31 @@ export const keyInfo = z
     id: z.string().regex(/^[0-9A-Za-z]{12}$/),
     shown: z
       .string()
-      .openapi({ description: "The beginning of the key, to identify it.", example: "hf_4kTq8sYc1LzR_…" }),
+      .openapi({ description: "The start of the key, for identification.", example: "hf_4kTq8sYc1LzR_…" }),
     label: z.string(),
-    tenant: tenant.optional().describe("Missing: the operator's own."),
+    tenant: tenant.optional().describe("Omitted for the operator's own keys."),
     ...rights,
     createdAt: moment,
     createdBy: z.string(),
     expiresAt: moment.optional(),
-    lastUsedAt: moment.optional().describe("To the minute. Missing if no use is known."),
+    lastUsedAt: moment.optional().describe("Accurate to the minute. Omitted if no use has been recorded."),
   })
   .openapi("KeyInfo");
 
 export const createdKey = keyInfo
   .extend({
-    key: z.string().describe("The key itself. It is shown only once, and not stored."),
+    key: z.string().describe("The full API key. It's shown only once and isn't stored."),
   })
   .openapi("CreatedKey");
 
 export const keyList = z
   .object({
     keys: z.array(keyInfo).describe("Oldest first."),
-    total: z.int().min(0).describe("The number of keys on all pages."),
+    total: z.int().min(0).describe("The total number of keys across all pages."),
     cursor: z
       .string()
       .optional()
-      .describe("Returns the next page, with older keys. Missing after the last page."),
+      .describe("The cursor for the next page, which has older keys. Omitted on the last page."),
   })
   .openapi("KeyList");
 
@@ -88,12 +88,12 @@ export const keysQuery = z.strictObject({
     .min(1)
     .max(100)
     .optional()
-    .describe("Text that the label (in any case) or the id must contain."),
+    .describe("Only return keys whose label (case-insensitive) or ID contains this string."),
   cursor: keyCursor.optional(),
   limit: z.coerce.number().pipe(z.int().min(1).max(1000)).default(1000),
 });
 
-export const keyId = z.string().regex(/^[0-9A-Za-z]{12}$/, "must be a key's id: 12 letters and digits");
+export const keyId = z.string().regex(/^[0-9A-Za-z]{12}$/, "must be a key ID (12 letters and digits)");
 
 /** Response schema for the caller's identity and permissions. */
 export const me = z
@@ -105,11 +105,11 @@ export const me = z
     ...rights,
     prefixes: z
       .array(prefix)
-      .describe('The caller can use the names with one of these prefixes. [""] allows all names.'),
+      .describe('The caller can use lock names that start with one of these prefixes. [""] allows all names.'),
     names: z
       .array(lockName)
       .optional()
-      .describe("The exact names that the caller can use besides those, if its JWT lists any."),
+      .describe("Exact lock names the caller can use in addition to `prefixes`, if its JWT lists any."),
     version: z.string().optional().openapi({ description: "The version of this service.", example: "1.4.0" }),
   })
   .openapi("Me");

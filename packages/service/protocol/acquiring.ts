@@ -17,46 +17,46 @@ import {
 /** Schema for a client's notification channel: `wake:` plus 22 random base64url characters chosen by the client. */
 export const wakeChannel = z
   .string()
-  .regex(/^wake:[\w-]{22}$/, "must be wake: and 22 characters of base64url")
+  .regex(/^wake:[\w-]{22}$/, "must be wake: followed by 22 base64url characters")
   .openapi({ example: "wake:2v0Tq8sYc1LzRaP5dXmK3w" });
 
 const inQueue = z
   .strictObject({
     channel: wakeChannel,
-    nonce: token.describe("Identifies the wake-ups of this waiter."),
+    nonce: token.describe("Identifies this waiter's wake-up notifications."),
     forMs: z
       .int()
       .min(0)
       .max(2_147_483_647)
-      .describe("The longest time that the waiter will wait; 0 for no limit."),
+      .describe("The maximum time to wait, or 0 for no limit."),
     waitedMs: waitedMs
       .default(0)
-      .describe("For the history: how long it has waited so far. 0 in the first request."),
+      .describe("How long the client has waited so far, for the lock history. Send 0 in the first request."),
   })
   .describe(
-    "For clients that wait without an open request. The request joins the queue and returns at once, with 202 if the lock is " +
-      "busy. The grant arrives as a wake-up (POST /v1/wake-ups), or in the response to the same request, repeated. Locks on " +
-      "several nodes have no queue: the response is 409 held, and retryInMs says when to retry.",
+    "Waits without keeping a request open. The request returns immediately, with 202 if it was queued because the " +
+      "lock is busy. To learn when you get the lock, subscribe to POST /v1/wake-ups or resend the same request. " +
+      "Quorum (multi-node) locks have no queue, so they return 409 `held` with the retry delay in `retryInMs`.",
   );
 
 const terms = {
   ttlMs: ttlMs.default(30_000).describe("How long the lease lasts unless it is extended."),
   waitMs: within(LIMITS.waitMs)
     .default(10_000)
-    .describe("How long the request waits for the lock. 0 tries once."),
+    .describe("How long to wait for the lock. Use 0 to try once without waiting."),
   metadata: metadata.optional(),
   attemptId: token
     .optional()
     .describe(
-      "Identifies the attempt: a repeated request returns the lease of the first one. Also accepted as the header Idempotency-Key. Make it hard to guess.",
+      "A hard-to-guess ID for this attempt. Retrying with the same ID returns the original lease. You can also send it in the Idempotency-Key header.",
     ),
-  owner: token.optional().describe("The lease's secret, if the client chooses it."),
+  owner: token.optional().describe("The lease's secret, if you want to choose it yourself."),
   claimMs: within(LIMITS.claimMs)
     .default(2000)
-    .describe("How long a grant from the queue lasts until its waiter confirms it by extending."),
+    .describe("How long a waiter has to confirm the lock once it's granted. To confirm, extend the lease."),
   lockDelayMs: within(LIMITS.lockDelayMs)
     .default(0)
-    .describe("How long the name stays closed after this lease expires without a release."),
+    .describe("How long the lock stays unavailable if this lease expires without being released."),
 };
 
 /** Request schema for acquiring a lock. */
@@ -65,33 +65,33 @@ export const acquireBody = z
     kind: z.enum(["mutex", "read", "write", "semaphore"]).default("mutex"),
     permits: within(LIMITS.permits)
       .optional()
-      .describe("The semaphore's number of permits. A caller never exceeds the number that it passes."),
-    weight: within(LIMITS.permits).optional().describe("How many permits to take. Default 1."),
+      .describe("The semaphore's total permits. Your request is only granted if usage stays within this limit."),
+    weight: within(LIMITS.permits).optional().describe("How many permits to acquire. Default: 1."),
     ...terms,
     fair: z
       .boolean()
       .default(true)
-      .describe("First come, first served. False takes free capacity ahead of the queue."),
+      .describe("Whether to wait in FIFO order. If false, the request takes free capacity ahead of the queue."),
     maxWaiters: within(LIMITS.maxWaiters)
       .optional()
-      .describe("Fails with 409 queue-full instead of waiting behind this many others."),
+      .describe("Fail with 409 `queue-full` instead of waiting if this many callers are already queued."),
     steal: z
       .boolean()
       .default(false)
       .describe(
-        "Breaks the current leases and takes the lock, in one step. Needs the scope locks:take-over or locks:admin.",
+        "Force-releases and acquires the lock in one step. Requires the `locks:take-over` or `locks:admin` scope.",
       ),
     inQueue: inQueue.optional(),
   })
   .refine((body) => (body.kind === "semaphore") === (body.permits !== undefined), {
     path: ["permits"],
-    message: "must be set for a semaphore, and only then",
+    message: "is required for a semaphore and not allowed for other kinds of lock",
   })
   .refine(
     (body) => body.weight === undefined || (body.permits !== undefined && body.weight <= body.permits),
     {
       path: ["weight"],
-      message: "needs a semaphore, and must be at most permits",
+      message: "is only allowed for a semaphore and must not exceed permits",
     },
   )
   .openapi("Acquire", { example: { ttlMs: 60_000, waitMs: 5000, metadata: { job: "nightly" } } });
@@ -112,19 +112,19 @@ export const acquireAllBody = z
 export const lease = z
   .object({
     name: lockName,
-    names: z.array(lockName).optional().describe("With several names: all of them."),
-    fences: z.array(fence).optional().describe("With several names: the fencing token of each."),
+    names: z.array(lockName).optional().describe("For a multi-lock lease, the names of all its locks."),
+    fences: z.array(fence).optional().describe("For a multi-lock lease, each lock's fencing token."),
     owner: token,
     attemptId: token,
     fence,
     mode,
-    expiresAt: moment.describe("The time by the service's clock."),
+    expiresAt: moment.describe("When the lease expires, according to the service's clock."),
     remainingMs: duration.describe(
-      "How long the holder can rely on the lease, by its own clock. Counts from waitedMs after it sent the request.",
+      "How long you can rely on the lease. On your own clock, count from when you sent the request plus `waitedMs`.",
     ),
-    waitedMs: duration.describe("How long the service took for the request."),
+    waitedMs: duration.describe("How long the service spent on the request."),
     ttlMs,
-    storeTime: moment.optional().describe("The database's clock at the time of its reply."),
+    storeTime: moment.optional().describe("The database server's time when it replied."),
   })
   .openapi("Lease");
 
@@ -132,15 +132,15 @@ export const leaseAnswer = z.object({ lease }).openapi("LeaseAnswer");
 
 /** Current lease details returned to waiters and rejected callers. */
 const busy = {
-  freeInMs: duration.describe("When the current lease ends unless it is extended."),
+  freeInMs: duration.describe("Time until the current lease expires, unless it's extended."),
   heldForMs: duration.describe("Time since the lock was last granted."),
 };
 
 export const queued = z
   .object({
     queued: z.object({
-      position: z.int().min(1).describe("The position in the queue, from 1."),
-      hash: hash.describe("The waiter's hash in inspections."),
+      position: z.int().min(1).describe("The position in the queue, starting at 1."),
+      hash: hash.describe("The hash that identifies this waiter when you inspect the lock."),
       ...busy,
       storeTime: moment,
     }),

@@ -7,11 +7,11 @@ import { duration, fence, hash, holderQuery, kind, lockName, mode, moment, prefi
 /** Schema for a lock history event. The history only covers requests through this service. */
 export const lockEvent = z
   .object({
-    id: z.string().openapi({ description: "Ids increase with time.", example: "1795256582079-0" }),
+    id: z.string().openapi({ description: "IDs increase over time.", example: "1795256582079-0" }),
     at: moment,
     type: z.enum(EVENT_TYPES),
     name: lockName,
-    actor: z.string().describe("Who sent the request: the id of the key, or the subject of the JWT."),
+    actor: z.string().describe("Who sent the request: the API key's ID or the JWT's subject."),
     actorLabel: z.string().optional().describe("The key's label."),
     kind: kind.optional(),
     mode: mode.optional(),
@@ -20,7 +20,7 @@ export const lockEvent = z
       .string()
       .optional()
       .describe(
-        "The holder's or waiter's name from the metadata of its request, such as its host. For a broken lock, if it has none: who acquired it.",
+        "The holder's or waiter's name from its request metadata, such as a hostname. For a force release, falls back to who acquired the lock.",
       ),
     fence: fence.optional(),
     waitedMs: duration.optional(),
@@ -56,7 +56,7 @@ export const overview = z
       z.object({
         at: moment,
         grants: z.int().min(0),
-        contended: z.int().min(0).describe("Grants after a wait, and waits that ended without a grant."),
+        contended: z.int().min(0).describe("Requests that had to wait, whether or not they got the lock."),
         losses: z.int().min(0),
         waitP50Ms: duration.optional(),
         waitP99Ms: duration.optional(),
@@ -73,7 +73,7 @@ const jobInTrouble = z
     job: z.string(),
     state: jobState,
     overdue: z.boolean(),
-    occurrence: z.string().nullable().describe("The occurrence of the latest run."),
+    occurrence: z.string().nullable().describe("The latest run's occurrence."),
     startedAt: moment.nullable(),
     lastSucceededAt: moment.nullable(),
     error: z.string().nullable(),
@@ -85,27 +85,27 @@ export const stuck = z
     asOf: moment,
     locks: z.object({
       total: z.int().min(0),
-      waiting: z.int().min(0).describe("The number of waiters for all locks, without those that are gone."),
+      waiting: z.int().min(0).describe("Total waiters across all locks, excluding disconnected or timed-out ones."),
       uncheckedQueues: z
         .int()
         .min(0)
         .optional()
-        .describe("The number of queues in which waiters that are gone still count."),
+        .describe("The number of queues whose counts may still include disconnected or timed-out waiters."),
       mostWaited: few(lockRow).describe("The longest queues."),
       longestHeld: few(lockRow).describe(
-        "A shared lock counts by the holder whose lease ends first, which may not be its oldest.",
+        "A shared lock is ranked by the holder whose lease expires first, which may not be its oldest holder.",
       ),
       ...freshness,
     }),
     losses: few(lockEvent).describe(
-      "Leases that expired or were lost while in use, and broken locks. Latest first.",
+      "Leases that expired or were lost while in use, and force-released locks. Newest first.",
     ),
     jobs: z.object({
       total: z.int().min(0),
       inTrouble: z.int().min(0),
-      worst: few(jobInTrouble).describe("Jobs that are overdue, failed or abandoned, longest first."),
+      worst: few(jobInTrouble).describe("Jobs that are overdue, failed, or abandoned, longest-standing first."),
       complete: z.boolean().describe("False if there are too many jobs to read them all."),
-      readAt: moment.describe("When all jobs were last read. Later failures are included."),
+      readAt: moment.describe("When the full job list was last read. Failures since then are still included."),
     }),
   })
   .openapi("Stuck");

@@ -20,7 +20,7 @@ const woken = {
   waitedMs: waitedMs
     .optional()
     .describe(
-      "For the history: how long the client waited. In the first request for a lease that a wake-up granted (inQueue).",
+      "Time spent waiting, for the lock history. Send it in the first request after a wake-up grants the lease.",
     ),
 };
 
@@ -33,11 +33,11 @@ const held = {
 export const extendBody = z
   .strictObject({
     ...held,
-    fence: fence.optional().describe("Saves the service a request to the database."),
+    fence: fence.optional().describe("The lease's fencing token. Sending it saves a database round trip."),
     mode: mode
       .default("exclusive")
-      .describe("The lease's mode, which the response repeats. Only with fence."),
-    ttlMs: ttlMs.default(30_000).describe("How long the lease lasts from now. It is never shortened."),
+      .describe("The lease's mode, which is echoed in the response. Only used with `fence`."),
+    ttlMs: ttlMs.default(30_000).describe("The new TTL, counted from now. Extending never shortens a lease."),
     ...woken,
   })
   .openapi("Extend", { example: { owner: "Vm3kXq0T8sYc1LzRaP5d_w", ttlMs: 60_000 } });
@@ -45,11 +45,11 @@ export const extendBody = z
 export const releaseBody = z
   .strictObject({
     ...held,
-    fence: fence.optional().describe("With it, a repeated request returns the same outcome."),
+    fence: fence.optional().describe("The lease's fencing token. If you send it, a retry returns the same outcome."),
     expiresAt: moment
       .optional()
       .describe(
-        "The lease's expiry time. With it, the outcome of an expired lease is `expired` instead of `lost`.",
+        "The lease's expiry time. If you send it, an expired lease is reported as `expired` instead of `lost`.",
       ),
     ...woken,
   })
@@ -61,7 +61,7 @@ export const convertBody = z
   .strictObject({
     ...held,
     fence: fence.describe(
-      `The lease's fencing token. ${MODE_CHECK_FENCE} changes nothing: the answer is lost unless the lease has this mode.`,
+      `The lease's fencing token. Send ${MODE_CHECK_FENCE} to only check the mode: you get 409 "lost" unless the lease already has that mode.`,
     ),
     mode: mode.describe("The new mode."),
   })
@@ -78,7 +78,7 @@ const several = <T extends z.ZodType>(row: T) => z.array(row).min(LIMITS.names.m
 const minFence = fence
   .optional()
   .describe(
-    "Raises the lease's fencing token to this, so that names that were acquired one by one share a token. It must be the token of one of the leases, or at most a minute ahead of the clock.",
+    "Raises the lease's fencing token to this value so that locks acquired separately share one token. Must be the token of one of the leases, or at most a minute ahead of the service's clock.",
   );
 
 export const extendAllBody = z
@@ -91,7 +91,7 @@ export const extendAllBody = z
 
 export const extendAllAnswer = z
   .object({
-    remainingMs: z.array(duration).describe("One for each lease; 0 if it is no longer held."),
+    remainingMs: z.array(duration).describe("The time left on each lease, or 0 if it's no longer held."),
   })
   .openapi("ExtendedAll");
 
@@ -101,14 +101,14 @@ export const releaseAllBody = z
 
 export const countDownBody = z
   .strictObject({
-    count: within(LIMITS.latchCount).describe("Must be the same for all callers."),
-    n: z.int().min(0).max(LIMITS.latchCount.max).default(1).describe("How much to count down; 0 only reads."),
+    count: within(LIMITS.latchCount).describe("The latch's initial count. Must be the same for all callers."),
+    n: z.int().min(0).max(LIMITS.latchCount.max).default(1).describe("Amount to subtract, or 0 to just read."),
     keepMs: z
       .int()
       .min(0)
       .max(LIMITS.latchKeepMs.max)
       .default(3_600_000)
-      .describe("How long the latch is stored after the last count."),
+      .describe("How long the latch is stored after it was last counted down."),
     attemptId: token.optional(),
   })
   .openapi("CountDown", { example: { count: 3 } });
@@ -122,7 +122,7 @@ export const wakeUpsBody = z
     channel: z
       .string()
       .max(3000)
-      .refine(isChannel, "must be wake: and 22 characters of base64url, or a latch's channel")
+      .refine(isChannel, "must be wake: followed by 22 base64url characters, or a latch's channel")
       .openapi({ example: "wake:2v0Tq8sYc1LzRaP5dXmK3w" }),
   })
   .openapi("WakeUps");

@@ -27,20 +27,20 @@ const known = {
   scheduledSince: moment
     .nullable()
     .optional()
-    .describe("When a run first had this schedule; null if unknown."),
+    .describe("When the job first ran with this schedule, or null if unknown."),
   missedAfterMs: duration
     .nullable()
     .optional()
-    .describe("How long after a scheduled time the job counts as missed; null if it has no such setting."),
+    .describe("How long after its scheduled time a run is considered missed, or null if not configured."),
   lastSucceededAt: moment.nullable(),
   succeededUntil: moment
     .nullable()
     .optional()
     .describe(
-      "The latest scheduled time that has a success, or the start of such a run with an id; null if unknown.",
+      "The latest scheduled time whose run succeeded, or null if unknown. Runs identified by ID use their start time.",
     ),
   lastFailedAt: moment.nullable().optional(),
-  lastError: z.string().nullable().optional().describe("The error of that failure."),
+  lastError: z.string().nullable().optional().describe("The error from the most recent failure."),
 };
 
 export const jobPath = z.object({ job: job.openapi({ param: { name: "job", in: "path" } }) });
@@ -51,7 +51,7 @@ export const jobState = z
   .enum(["running", "succeeded", "failed", "abandoned", "missed"])
   .nullable()
   .describe(
-    "The state of its latest run, or `missed` if none started at its latest scheduled time; null if nothing is known.",
+    "The latest run's state, `missed` if no run started at the latest scheduled time, or null if unknown.",
   );
 
 const due = {
@@ -61,7 +61,7 @@ const due = {
   overdue: z
     .boolean()
     .describe(
-      "True if a run is later than the job's usual delay, none has succeeded since, and none is running.",
+      "True if a run is late by more than the job's usual delay, no run has succeeded since, and none is in progress.",
     ),
 };
 
@@ -73,7 +73,7 @@ export const jobHistory = z
     missed: z
       .array(moment)
       .describe(
-        "The scheduled times at which no run was delivered, newest first: at most 100, between and after the listed runs.",
+        "Up to 100 scheduled times, between and after the listed runs, when the job wasn't triggered. Newest first.",
       ),
     runs: z.array(run).describe("Newest first."),
   })
@@ -95,24 +95,24 @@ export const jobPage = z
         runs: z.array(run),
       }),
     ),
-    cursor: z.string().optional().describe("Returns the next page. Missing after the last page."),
+    cursor: z.string().optional().describe("The cursor for the next page. Omitted on the last page."),
   })
   .openapi("JobPage");
 
 export const againBody = z
   .strictObject({
     occurrence: z.string().min(1).max(256).openapi({
-      description: "The occurrence as the job's history shows it.",
+      description: "The occurrence (scheduled run), as shown in the job's history.",
       example: "2026-11-21T02:00:00.000Z",
     }),
-    force: z.boolean().optional().describe("Also if the occurrence has succeeded. Default false."),
+    force: z.boolean().optional().describe("Allow a rerun even if the occurrence already succeeded. Default: false."),
     reason: z.string().trim().min(1).max(200).optional(),
   })
   .openapi("RunAgain");
 
 const state = z
   .enum(["reopened", "succeeded", "running", "unknown"])
-  .describe("`reopened`: its next delivery runs it. Otherwise nothing changed, and the value says why.");
+  .describe("`reopened` means the occurrence runs when next triggered. Other values explain why nothing changed.");
 
 export const againAnswer = z.object({ state }).openapi("RanAgain");
 
@@ -130,7 +130,7 @@ export const manyAgainBody = z
 
 export const manyAgainAnswer = z
   .object({
-    runs: z.array(z.object({ ...namedRun, state })).describe("In the order of the request."),
+    runs: z.array(z.object({ ...namedRun, state })).describe("In the same order as the request."),
   })
   .openapi("RanManyAgain");
 

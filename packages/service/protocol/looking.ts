@@ -22,7 +22,7 @@ const sorting = {
     .enum(["name", "waiting", "held", "ends"])
     .optional()
     .describe(
-      "name: by name. waiting: longest queue first. held: longest held first. ends: earliest expiry first. Default: name if a filter is set, otherwise no order. Without an order the list is exact, but each request scans the database for itself.",
+      "The sort order: `name` (by name), `waiting` (longest queue first), `held` (longest held first), or `ends` (earliest expiry first). Defaults to `name` if a filter is set, and to unsorted otherwise. An unsorted list is exact, but each request runs its own database scan.",
     ),
   kind: kind.optional(),
   contains: z
@@ -30,7 +30,7 @@ const sorting = {
     .min(1)
     .max(512)
     .optional()
-    .describe("Only names that contain this text, in upper or lower case."),
+    .describe("Only locks whose name contains this string (case-insensitive)."),
   holder: holderQuery,
   queue: z.enum(["waiting"]).optional().describe("Only locks with waiters."),
 };
@@ -45,10 +45,10 @@ const holding = {
     .string()
     .optional()
     .describe(
-      "Who acquired the lock through this service, if known: the key's label, the subject of the JWT, or `operator`.",
+      "Who acquired the lock through this service, if known: the key's label, the JWT's subject, or `operator`.",
     ),
   since: moment,
-  renewedAt: moment.optional().describe("When the lease was last extended; `since` if it never was."),
+  renewedAt: moment.optional().describe("When the lease was last extended. Equals `since` if it never was."),
   expiresAt: moment,
 };
 
@@ -56,7 +56,7 @@ const holder = z
   .object({
     ...holding,
     user: user.optional(),
-    issuer: z.string().optional().describe("The claim `iss` of the user's JWT."),
+    issuer: z.string().optional().describe("The `iss` claim in the user's JWT."),
     fence,
     weight: z.int().min(1),
   })
@@ -72,14 +72,14 @@ const waiter = z
     actor: z
       .string()
       .optional()
-      .describe("Who waits through this service, if known: the key's label, or the subject of the JWT."),
+      .describe("Who is waiting through this service, if known: the key's label or the JWT's subject."),
     user: user.optional(),
     since: moment,
     gone: z
       .boolean()
       .optional()
       .describe(
-        "True if its client has no connection to the database any more, or it has waited for longer than it wanted to.",
+        "True if the waiter's client has disconnected from the database or its wait has timed out.",
       ),
   })
   .openapi("Waiter");
@@ -89,15 +89,15 @@ const node = {
   state: z
     .enum(["voting", "barred", "silent", "refused"])
     .describe(
-      "voting: the node votes. barred: it is new or recovering, and does not vote yet. silent: it does not answer. refused: it answers with an error.",
+      "`voting`: the node takes part in the quorum. `barred`: it's new or recovering and can't vote yet. `silent`: it isn't responding. `refused`: it's returning errors.",
     ),
   latencyMs: duration.describe("The response time."),
-  barredForMs: duration.describe("The time until the node votes; 0 unless it is barred."),
+  barredForMs: duration.describe("Time until the node can vote, or 0 if it isn't `barred`."),
 };
 
 export const nodes = z
   .object({
-    nodes: z.array(z.object(node).openapi("Node")).describe("Empty with a single database."),
+    nodes: z.array(z.object(node).openapi("Node")).describe("Empty if the service uses a single database."),
   })
   .openapi("Nodes");
 
@@ -105,32 +105,32 @@ const nodeVote = z
   .object({
     ...node,
     holder: hash.optional().describe("The holder that the node voted for."),
-    fence: z.int().min(0).describe("The greatest fencing token that the node has stored; 0 for none."),
+    fence: z.int().min(0).describe("The highest fencing token stored on the node, or 0 if there is none."),
   })
   .openapi("NodeVote");
 
 export const inspection = z
   .object({
     name: lockName,
-    kind: kind.optional().describe("Missing for an unknown name."),
+    kind: kind.optional().describe("Omitted if the lock is unknown."),
     hasSeveralIssuers: z
       .literal(true)
       .optional()
       .describe(
-        "Set if the tenant has several issuers of JWTs, so that two people can have the same `user`.",
+        "Set if the tenant has multiple JWT issuers, which means two people can have the same `user`.",
       ),
     held: z.boolean(),
     capacity: z.int().min(0),
     used: z.int().min(0).describe("The sum of the holders' weights."),
     holders: z.array(holder).describe("The first 100 holders."),
-    waiters: z.array(waiter).describe("The first 100 waiters. `waiting` is the number of all."),
+    waiters: z.array(waiter).describe("The first 100 waiters. `waiting` has the total count."),
     waiting: z.int().min(0),
     lastFence: z.int().min(0),
     nodes: z
       .array(nodeVote)
       .optional()
-      .describe("With several nodes: the state of each, and what it has stored for this lock."),
-    asOf: moment.describe("The time of this state."),
+      .describe("For a quorum, each node's state and what it has stored for this lock."),
+    asOf: moment.describe("When this state was read."),
   })
   .openapi("Inspection");
 
@@ -145,21 +145,21 @@ export const lockRow = z
       .int()
       .min(0)
       .describe(
-        "The length of the queue. Waiters whose process was killed stay in it until it is their turn.",
+        "The queue length. A waiter whose process was killed stays in the queue until it reaches the front.",
       ),
     gone: z
       .int()
       .min(0)
       .optional()
       .describe(
-        "How many of the first 100 waiters are gone. Only in sorted lists, for the 50 longest queues and 500 more with waits over a minute. Missing if unknown.",
+        "How many of the first 100 waiters have disconnected or timed out. Only set in sorted lists, for the 50 longest queues and up to 500 more with waits over a minute. Omitted if unknown.",
       ),
     lastFence: z.int().min(0),
     holder: z.object(holding).optional().describe("The first holder."),
     waitingSince: moment
       .optional()
       .describe(
-        "When the first waiter that is not gone began to wait. Only in sorted lists; missing if there is none.",
+        "When the first active waiter started waiting. Only set in sorted lists, and omitted if no waiter is active.",
       ),
   })
   .openapi("LockRow");
@@ -172,7 +172,7 @@ export const listQuery = z.strictObject({
     .enum(["true", "false"])
     .optional()
     .transform((text) => text === "true")
-    .describe("With true, the page has the inspection of each lock."),
+    .describe("If true, the response includes each lock's full state in `inspections`."),
   ...sorting,
 });
 
@@ -181,13 +181,13 @@ export const freshness = {
   complete: z
     .boolean()
     .describe(
-      "False if locks may be missing: the scan for those that SDKs take directly has not covered the database lately, or there are more than 50,000.",
+      "False if locks may be missing, either because there are more than 50,000 or because no recent database scan has finished. The scan finds locks that SDKs acquire without going through this service.",
     ),
   readAt: moment.describe("When the locks were read."),
   scannedAt: moment
     .optional()
     .describe(
-      "Locks that SDKs have taken directly since this time may be missing. Missing before the first complete scan.",
+      "Locks acquired directly by SDKs after this time may not be listed. Omitted until the first scan finishes.",
     ),
 };
 
@@ -195,14 +195,14 @@ export const lockPage = z
   .object({
     locks: z.array(lockRow),
     asOf: moment,
-    total: z.int().min(0).optional().describe("Only in sorted lists: the number of locks on all pages."),
+    total: z.int().min(0).optional().describe("The total number of locks across all pages. Only set in sorted lists."),
     // Only in sorted lists.
     ...z.object(freshness).partial().shape,
     inspections: z
       .array(inspection)
       .optional()
-      .describe("Only with details. Unsorted rows then have no `holder`."),
-    cursor: z.string().optional().describe("Returns the next page. Missing after the last page."),
+      .describe("Only set with `details=true`, in which case the rows of an unsorted list omit `holder`."),
+    cursor: z.string().optional().describe("The cursor for the next page. Omitted on the last page."),
   })
   .openapi("LockPage");
 
@@ -211,26 +211,26 @@ export const breakBody = z
     reason: z.string().trim().min(1).max(200).optional(),
     attemptId: token
       .optional()
-      .describe("Identifies this call. A repeated request does not break the next holder's lease."),
+      .describe("Identifies this call so that a retry doesn't force-release the next holder's lease."),
     holder: hash
       .optional()
       .describe(
-        "Breaks only the lease of the holder with this hash, such as one permit of a semaphore. Default: all leases.",
+        "Force-release only the holder with this hash, for example to free one semaphore permit. Default: all leases.",
       ),
     fence: fence
       .optional()
       .describe(
-        "Breaks only the lease with this fencing token. If it has ended meanwhile, the next holder keeps the lock.",
+        "Force-release only the lease with this fencing token. If it already ended, the next holder keeps the lock.",
       ),
   })
   .openapi("Break");
 
 export const breakAnswer = z
   .object({
-    broken: z.boolean().describe("Whether a lease was ended."),
+    broken: z.boolean().describe("Whether a lease was force-released."),
     changed: z
       .boolean()
       .optional()
-      .describe("With fence, if nothing was broken: true if others hold the lock now, false if it is free."),
+      .describe("Set if you sent `fence` and nothing was released: true if others hold the lock, false if it's free."),
   })
   .openapi("Broken");

@@ -95,25 +95,25 @@ export const PROBLEMS = {
   "malformed-json": { status: 400, title: "The body is not valid JSON" },
   "malformed-path": { status: 400, title: "The path is not percent-encoded UTF-8" },
   unauthorized: { status: 401, title: "A valid API key or token is required" },
-  forbidden: { status: 403, title: "The key does not allow this" },
+  forbidden: { status: 403, title: "The API key or token does not allow this request" },
   "not-found": { status: 404, title: "Nothing was found at this path" },
   "method-not-allowed": { status: 405, title: "The path does not support this method" },
   held: { status: 409, title: "The lock is held" },
   "queue-full": { status: 409, title: "The queue for the lock is full" },
-  lost: { status: 409, title: "The lease is lost" },
-  "attempt-ended": { status: 409, title: "The lease of this attempt has ended" },
-  "kind-mismatch": { status: 409, title: "The name is in use as another kind of lock" },
+  lost: { status: 409, title: "The lease was lost" },
+  "attempt-ended": { status: 409, title: "This attempt's lease has ended" },
+  "kind-mismatch": { status: 409, title: "The name is in use by a different kind of lock" },
   "other-readers": { status: 409, title: "The lock has other readers" },
   "body-too-large": { status: 413, title: "The body is too large" },
   "unsupported-media-type": { status: 415, title: "The body must be JSON" },
   "invalid-argument": { status: 422, title: "A value is invalid" },
   "rate-limited": { status: 429, title: "Too many requests" },
   internal: { status: 500, title: "Internal error" },
-  unavailable: { status: 503, title: "The lock store does not answer" },
-  stopping: { status: 503, title: "The service is about to stop" },
-  "under-replicated": { status: 503, title: "Too few replicas acknowledged in time" },
-  refused: { status: 503, title: "The lock store refused the request" },
-  "newer-format": { status: 503, title: "The data has the format of a newer version" },
+  unavailable: { status: 503, title: "The lock store is not responding" },
+  stopping: { status: 503, title: "The service is shutting down" },
+  "under-replicated": { status: 503, title: "Too few replicas acknowledged the write in time" },
+  refused: { status: 503, title: "The lock store rejected the request" },
+  "newer-format": { status: 503, title: "The data was written by a newer version of Holdfast" },
   misconfigured: { status: 503, title: "The service is not configured correctly" },
 } as const;
 
@@ -122,9 +122,9 @@ export const PROBLEMS = {
  * the only change the service needs.
  */
 export const WAIT_FIELDS = {
-  freeInMs: "Only with held and queue-full: the time until the current lease ends, unless it is extended.",
-  heldForMs: "Only with held and queue-full: the time since the lock was last granted.",
-  position: "Only with held: the position in the queue; 0 for none.",
+  freeInMs: "Time until the current lease expires, unless it's extended. Only set for `held` and `queue-full`.",
+  heldForMs: "Time since the lock was last granted. Only set for `held` and `queue-full`.",
+  position: "The position in the queue, or 0 if not queued. Only set for `held`.",
 } as const;
 
 /** Metadata fields that identify a client, most specific first. */

@@ -7,7 +7,7 @@ import { duration, metadata, moment, token, within } from "./values.ts";
 const text = (max: number) => z.string().min(1).max(max);
 export const job = text(LIMITS.jobLength).openapi({ description: "The job's name.", example: "nightly" });
 const occurrence = text(LIMITS.occurrenceLength).openapi({
-  description: "Its scheduled time in ISO 8601, or the scheduler's id.",
+  description: "The run's scheduled time in ISO 8601 format, or the ID that the scheduler gave it.",
   example: "2026-11-21T02:00:00.000Z",
 });
 const task = z
@@ -20,9 +20,9 @@ const attempt = {
     .int()
     .min(0)
     .describe(
-      "The fencing token of the lease of the task's lock. 0 without a lease: the response then only says why the task cannot start.",
+      "The fencing token for your lease on the task's lock. Without a lease, send 0 to only find out why the task can't start.",
     ),
-  round: z.int().min(1).describe("The attempt's number under this lease, from 1."),
+  round: z.int().min(1).describe("The attempt number under this lease, starting at 1."),
   lockAtMostForMs: within(LIMITS.lockAtMostForMs),
   keepForMs: within(LIMITS.keepForMs),
   host: text(LIMITS.hostLength).nullable(),
@@ -37,27 +37,27 @@ export const beginBody = z
       .int()
       .min(0)
       .max(LIMITS.attempts.max)
-      .describe("The maximum number of attempts; 0 for no limit."),
+      .describe("The maximum number of attempts, or 0 for no limit."),
     lockAtLeastForMs: z.int().min(0).max(LIMITS.lockAtMostForMs.max),
     scheduledAt: moment.nullable(),
     schedule: z.string().max(256).nullable(),
     timeZone: z.string().max(64).nullable(),
     missedAfterMs: within(LIMITS.missedAfterMs)
       .optional()
-      .describe("How long after a scheduled time the job counts as missed."),
+      .describe("How long after its scheduled time a run is considered missed."),
     fingerprint: z.string().max(LIMITS.fingerprintLength),
-    id: token.describe("The id under which the history lists this call if it is skipped."),
+    id: token.describe("The ID to record in the job's history if this call is skipped."),
     held: z.boolean(),
     ends: z.strictObject({ running: z.boolean(), busy: z.boolean() }),
   })
   .openapi("BeginTask");
 
-export const now = { now: moment.describe("The database's clock.") };
-const result = z.string().nullable().describe("JSON.");
+export const now = { now: moment.describe("The database server's current time.") };
+const result = z.string().nullable().describe("The JSON-encoded result.");
 const resultTypes = z
   .string()
   .optional()
-  .describe("What the client needs to restore values that JSON lacks.");
+  .describe("Type information the client needs to restore values that JSON can't represent.");
 
 export const beginAnswer = z
   .union([
@@ -66,7 +66,7 @@ export const beginAnswer = z
       ...now,
       attempt: z.int(),
       previousAt: moment.nullable(),
-      interrupted: z.literal(true).optional().describe("An earlier attempt was cut off."),
+      interrupted: z.literal(true).optional().describe("An earlier attempt was interrupted."),
     }),
     z.object({
       state: z.literal("succeeded"),
@@ -85,7 +85,7 @@ export const beginAnswer = z
       ...now,
       retryAfterMs: duration
         .optional()
-        .describe("When the lock is free for this task, if known and if this call ends here."),
+        .describe("Time until the lock is free for this task. Only set if it's known and the call won't wait."),
     }),
     z.object({ state: z.enum(["stale", "mismatch"]), ...now }),
   ])
@@ -96,7 +96,7 @@ export const finishBody = z
     ...attempt,
     keepForMs: z
       .union([z.literal(0), attempt.keepForMs])
-      .describe("0 only for a success of `once`: its result goes to the calls that wait, and is not kept."),
+      .describe("Can be 0 only for a successful `once` call, whose result then goes to waiting calls but isn't kept."),
     state: z.enum(["succeeded", "failed", "abandoned", "withdrawn"]),
     result,
     resultTypes,
@@ -105,7 +105,7 @@ export const finishBody = z
   })
   .refine(({ keepForMs, task, state }) => keepForMs > 0 || ("once" in task && state === "succeeded"), {
     path: ["keepForMs"],
-    message: "can be 0 only for a success of once.",
+    message: "can be 0 only for a successful once call",
   })
   .openapi("FinishTask");
 
@@ -116,12 +116,12 @@ export const finishAnswer = z
 export const forgetBody = z
   .strictObject({
     once: text(LIMITS.keyLength),
-    id: token.describe("A new one for each call, and the same when it is repeated."),
+    id: token.describe("A unique ID for this call. Reuse it when retrying."),
     fence: z
       .int()
       .min(1)
       .optional()
-      .describe("Forget only the result of the attempt with this fencing token."),
+      .describe("Clear the result only if it came from the attempt with this fencing token."),
   })
   .openapi("ForgetTask");
 
@@ -130,7 +130,7 @@ export const forgetAnswer = z
     forgotten: z
       .boolean()
       .describe(
-        "False while a call with this key is running, or if the result is not the one that is meant.",
+        "False while a call with this key is running, or if the stored result isn't the one you asked to clear.",
       ),
   })
   .openapi("TaskForgotten");
@@ -144,16 +144,16 @@ export const forgetKeyAnswer = z
     state: z
       .enum(["forgotten", "free", "running", "changed"])
       .describe(
-        "`forgotten`: the next call runs again. Otherwise nothing changed, because the key is free, is running, or has run again since the attempt of `fence`.",
+        "`forgotten`: the next call runs again. Otherwise nothing changed, because the key is free, is running, or has run again since the attempt identified by `fence`.",
       ),
   })
   .openapi("OnceKeyForgotten");
 
 export const lookBody = z
   .strictObject({
-    tasks: z.array(task).min(1).max(100).describe("All tasks must belong to one job."),
+    tasks: z.array(task).min(1).max(100).describe("All tasks must belong to the same job."),
     results: z.boolean().default(false),
-    details: z.boolean().optional().describe("Whether a key of `once` says when it expires. Default false."),
+    details: z.boolean().optional().describe("Whether to include the expiry time for a `once` key. Default: false."),
   })
   .openapi("LookAtTasks");
 
@@ -164,10 +164,10 @@ const onceDetails = z
     shared: z
       .object({ attempt: z.int(), fingerprint: z.string() })
       .optional()
-      .describe("Set if the result is not kept, and is only for the calls that waited for this attempt."),
+      .describe("Set if the result is only shared with calls that waited for this attempt, rather than kept."),
     keptUntil: moment.optional().describe("When the record expires. Set if details were requested."),
   })
-  .describe("Set for a key of `once`, if results or details were requested.");
+  .describe("Set for a `once` key if results or details were requested.");
 
 export const lookAnswer = z
   .object({
@@ -178,7 +178,7 @@ export const lookAnswer = z
           state: z
             .enum(["running", "succeeded", "failed", "abandoned", "idle", "unknown"])
             .describe(
-              "`unknown`: a newer version wrote the record, in a format that this service cannot read.",
+              "`unknown` means a newer version wrote the record in a format that this service cannot read.",
             ),
           attempt: z.int(),
           startedAt: moment.nullable(),

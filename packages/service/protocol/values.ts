@@ -21,22 +21,22 @@ const text = z
   .max(LIMITS.nameLength.max, { abort: true })
   .refine(
     (name) => name.length <= LIMITS.nameLength.max,
-    `must have at most ${LIMITS.nameLength.max} UTF-16 units`,
+    `must be at most ${LIMITS.nameLength.max} UTF-16 code units long`,
   );
 
 /** Schema for a lock name. */
 export const lockName = text
   .min(1)
   .refine((name) => !/\p{Surrogate}/u.test(name), "must be well-formed Unicode")
-  .openapi({ description: "The lock's name: 1 to 512 UTF-16 units.", example: "invoice:42" });
+  .openapi({ description: "The lock's name: 1 to 512 UTF-16 code units.", example: "invoice:42" });
 
 /** Schema for a lock name prefix. */
-export const prefix = text.describe("The prefix of the names.");
+export const prefix = text.describe("A lock name prefix.");
 
 /** Schema for an owner token or attempt ID. */
 export const token = z
   .string()
-  .regex(TOKEN_PATTERN, "must be 8 to 128 of the characters A-Z a-z 0-9 _ . : -")
+  .regex(TOKEN_PATTERN, "must be 8 to 128 characters from the set [A-Za-z0-9_.:-]")
   .openapi({ example: "Vm3kXq0T8sYc1LzRaP5d_w" });
 
 export const within = ({ min, max }: Range) => z.int().min(min).max(max);
@@ -51,9 +51,9 @@ const cursorSchema = (before = "", other = "") => {
     .regex(pattern, { abort: true })
     .refine(
       (text) => BigInt(pattern.exec(text)?.[1] ?? "") < 2n ** 64n,
-      "must be the cursor of the previous page",
+      "must be the cursor returned with the previous page",
     )
-    .describe("The cursor of the previous page.");
+    .describe("The cursor returned with the previous page.");
 };
 export const keyCursor = cursorSchema();
 /** A job list position if it starts with a dot; otherwise, a SCAN cursor for unlisted jobs. */
@@ -85,13 +85,13 @@ export const kind = z.enum(["mutex", "readwrite", "semaphore"]);
 export const hash = z
   .string()
   .regex(/^[0-9a-f]{40}$/)
-  .describe("SHA-1 of the attempt, in hex. Identifies a holder or waiter, but proves nothing.");
+  .describe("The attempt's SHA-1 hash, in hex. It identifies a holder or waiter but can't be used as a credential.");
 export const user = z
   .string()
-  .describe("The claim sub of the JWT that it asked with. Unlike metadata, the service has verified it.");
+  .describe("The `sub` claim in the requester's JWT. Unlike `metadata`, it's verified by the service.");
 export const holderQuery = z.string().trim().min(1).max(100).optional().openapi({
   description:
-    "Only what this holder has or had: a name from its metadata such as its host, the label of its key, or the beginning of its hash.",
+    "Filter by holder. Matches a name from the holder's metadata (such as a hostname), its key's label, or the start of its hash.",
   example: "build-3",
 });
 export const outcome = z.enum(["released", "expired", "lost"]);
@@ -99,7 +99,7 @@ export const outcome = z.enum(["released", "expired", "lost"]);
 export const metadata = z
   .unknown()
   .refine(fits, `must be JSON of at most ${LIMITS.metadataLength.max} characters`)
-  .describe("Any JSON of at most 1,024 characters, shown by inspections. Not for secrets.");
+  .describe("Any JSON value up to 1,024 characters. Anyone inspecting the lock sees it, so don't include secrets.");
 
 function fits(value: unknown): boolean {
   try {

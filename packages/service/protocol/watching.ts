@@ -6,7 +6,7 @@ const names = z
   .array(lockName)
   .min(1)
   .max(1000)
-  .describe("Names that the key does not allow are left out of the answer.");
+  .describe("The lock names. Locks that the key can't access are omitted from the response.");
 
 export const watchOnceBody = z
   .strictObject({ names })
@@ -17,27 +17,27 @@ export const watchBody = z
     names,
     channel: wakeChannel
       .optional()
-      .describe("The stream also carries the wake-ups of this channel. Needs the scope locks:acquire."),
+      .describe("Also stream this channel's wake-ups. Requires the `locks:acquire` scope."),
   })
   .openapi("Watch", { example: { names: ["document:1", "document:2"] } });
 
 const person = {
   hash,
   user: user.optional(),
-  isYou: z.boolean().describe("Whether it is the user of this request's JWT."),
+  isYou: z.boolean().describe("Whether this is the user identified by your JWT."),
   mode: z.string(),
   metadata: metadata.optional(),
-  since: moment.describe("When it got the lock or joined the queue, by the database's clock."),
+  since: moment.describe("When the caller acquired the lock or joined the queue, in database server time."),
 };
 
-const tookOver = z.boolean().optional().describe("True if it took the lock with steal.");
+const tookOver = z.boolean().optional().describe("True if the holder acquired the lock with `steal`.");
 
 export const lockState = z
   .object({
     name: lockName,
     holders: z.array(z.object({ ...person, fence, tookOver })).describe("The first 20 holders."),
-    waiters: z.array(z.object(person)).describe("The first 20 waiters, in their order."),
-    waiting: z.int().min(0).describe("The number of all waiters."),
+    waiters: z.array(z.object(person)).describe("The first 20 waiters, in queue order."),
+    waiting: z.int().min(0).describe("The total number of waiters."),
   })
   .openapi("LockState");
 

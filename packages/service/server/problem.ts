@@ -70,7 +70,7 @@ export function unprocessable(errors: readonly FieldError[]): Problem {
 export function misconfigured(detail: string): Problem {
   return new Problem(
     "misconfigured",
-    `This service is not configured correctly. For its operator: ${detail}`,
+    `This service is not configured correctly. Details for the operator: ${detail}`,
   );
 }
 
@@ -88,7 +88,7 @@ export function invalidToken(detail: string): Problem {
 
 export function lacksScope(scope: Scope): Problem {
   const challenge = `${REALM}, error="insufficient_scope", scope="${scope}"`;
-  return new Problem("forbidden", `This needs the scope ${scope}.`, {
+  return new Problem("forbidden", `This request requires the ${scope} scope.`, {
     headers: { "www-authenticate": challenge },
   });
 }

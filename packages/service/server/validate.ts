@@ -22,7 +22,7 @@ function parseJson(bytes: ArrayBuffer): unknown {
     utf8 ??= new TextDecoder("utf-8", { fatal: true, ignoreBOM: false });
     return JSON.parse(utf8.decode(bytes));
   } catch {
-    throw new Problem("malformed-json", "The body must be one JSON value in UTF-8.");
+    throw new Problem("malformed-json", "The body must be a single JSON value encoded as UTF-8.");
   }
 }
 
@@ -89,7 +89,7 @@ function nearestForm(forms: readonly z.core.$ZodIssue[][]): z.core.$ZodIssue[] |
 export const limitedBody: MiddlewareHandler = async (c, next) => {
   const length = readLength(c.req.raw) ?? (await takeBody(c, LIMITS.bodyBytes))?.length;
   if (length === undefined || length > LIMITS.bodyBytes)
-    throw new Problem("body-too-large", `The body has more than ${LIMITS.bodyBytes} bytes.`);
+    throw new Problem("body-too-large", `The request body exceeds ${LIMITS.bodyBytes} bytes.`);
   await next();
 };
 

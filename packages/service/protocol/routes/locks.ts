@@ -4,12 +4,12 @@ import * as looking from "../looking.ts";
 import { body, idempotent, json, name, needs, route } from "./parts.ts";
 
 export const lockRoutes = {
-  acquire: route("post", "/v1/locks/{name}/acquire", "acquireLock", "Take a lock", {
+  acquire: route("post", "/v1/locks/{name}/acquire", "acquireLock", "Acquire a lock", {
     ...needs("locks:acquire", "Locks"),
     request: { params: name, headers: idempotent, body: body(acquiring.acquireBody) },
     responses: {
       200: json(acquiring.leaseAnswer, "The lease."),
-      202: json(acquiring.queued, "The request has joined the queue (inQueue)."),
+      202: json(acquiring.queued, "The request was queued (see `inQueue`)."),
     },
     problems: ["held", "queue-full", "attempt-ended"],
   }),
@@ -22,23 +22,23 @@ export const lockRoutes = {
   release: route("post", "/v1/locks/{name}/release", "releaseLock", "Release a lock", {
     ...needs("locks:acquire", "Locks"),
     request: { params: name, body: body(holding.releaseBody) },
-    responses: { 200: json(holding.releaseAnswer, "The outcome: released now, or expired or lost before.") },
+    responses: { 200: json(holding.releaseAnswer, "The outcome: released, already expired, or already lost.") },
   }),
-  withdraw: route("post", "/v1/locks/{name}/withdraw", "withdrawAcquire", "Cancel an acquire", {
+  withdraw: route("post", "/v1/locks/{name}/withdraw", "withdrawAcquire", "Cancel an acquire request", {
     description:
-      "Releases the attempt's lease, removes it from the queue, and blocks its requests that arrive later. " +
-      "The body is the same as for acquire, with attemptId and owner.",
+      "Releases the attempt's lease, removes the attempt from the queue, and blocks its late-arriving requests. " +
+      "Send the same body as the acquire request, including `attemptId` and `owner`.",
     ...needs("locks:acquire", "Locks"),
     request: { params: name, headers: idempotent, body: body(acquiring.acquireBody) },
     responses: {
-      204: { description: "The attempt is cancelled." },
+      204: { description: "The attempt was canceled." },
     },
   }),
   convert: route(
     "post",
     "/v1/locks/{name}/convert",
     "convertLock",
-    "Convert a read lease to a write lease, or back",
+    "Convert a read lease to a write lease, or vice versa",
     {
       ...needs("locks:acquire", "Locks"),
       request: { params: name, body: body(holding.convertBody) },
@@ -58,34 +58,34 @@ export const lockRoutes = {
     request: { params: name },
     responses: { 200: json(looking.inspection, "The lock's state. Attempts are shown as hashes.") },
   }),
-  break: route("delete", "/v1/locks/{name}", "breakLock", "Break a lock", {
+  break: route("delete", "/v1/locks/{name}", "breakLock", "Force-release a lock", {
     description:
-      "Ends the lock's leases, or with `fence` only the lease that you have seen. Holders notice at their next request. Until then, only fencing tokens stop their writes.",
+      "Ends all of the lock's leases or, if you send `fence`, only the lease with that fencing token. Holders find out on their next request. Until then, only fencing tokens can stop their writes.",
     ...needs("locks:admin", "Locks"),
     request: { params: name, body: { ...body(looking.breakBody), required: false } },
-    responses: { 200: json(looking.breakAnswer, "The lock is free, or granted to the next waiter.") },
+    responses: { 200: json(looking.breakAnswer, "The lock is free or was granted to the next waiter.") },
   }),
   list: route("get", "/v1/locks", "listLocks", "List locks", {
     ...needs("locks:read", "Locks"),
     request: { query: looking.listQuery },
     responses: {
-      200: json(looking.lockPage, "A page of locks. A page can be empty without being the last."),
+      200: json(looking.lockPage, "A page of locks. An empty page isn't necessarily the last one."),
     },
   }),
 
   // Multi-lock leases and latches.
-  acquireAll: route("post", "/v1/leases/acquire", "acquireLocks", "Take several locks, all or none", {
+  acquireAll: route("post", "/v1/leases/acquire", "acquireLocks", "Acquire multiple locks (all or nothing)", {
     ...needs("locks:acquire", "Leases over several names"),
     request: { headers: idempotent, body: body(acquiring.acquireAllBody) },
     responses: { 200: json(acquiring.leaseAnswer, "The lease.") },
     problems: ["held", "attempt-ended"],
   }),
-  extendAll: route("post", "/v1/leases/extend", "extendLeases", "Extend several locks", {
+  extendAll: route("post", "/v1/leases/extend", "extendLeases", "Extend multiple locks", {
     ...needs("locks:acquire", "Leases over several names"),
     request: { body: body(holding.extendAllBody) },
-    responses: { 200: json(holding.extendAllAnswer, "The remaining time of each lease.") },
+    responses: { 200: json(holding.extendAllAnswer, "The time left on each lease.") },
   }),
-  releaseAll: route("post", "/v1/leases/release", "releaseLeases", "Release several locks", {
+  releaseAll: route("post", "/v1/leases/release", "releaseLeases", "Release multiple locks", {
     ...needs("locks:acquire", "Leases over several names"),
     request: { body: body(holding.releaseAllBody) },
     responses: { 200: json(holding.releaseAnswer, "`released` only if all locks were still held.") },
@@ -94,12 +94,12 @@ export const lockRoutes = {
     "post",
     "/v1/leases/withdraw",
     "withdrawAcquireOfLocks",
-    "Cancel an acquire of several locks",
+    "Cancel a request to acquire multiple locks",
     {
       ...needs("locks:acquire", "Leases over several names"),
       request: { headers: idempotent, body: body(acquiring.acquireAllBody) },
       responses: {
-        204: { description: "The attempt is cancelled." },
+        204: { description: "The attempt was canceled." },
       },
     },
   ),

@@ -7,19 +7,19 @@ import * as watching from "../watching.ts";
 import { ALWAYS, body, json, needs, route, stream } from "./parts.ts";
 
 export const operationRoutes = {
-  health: route("get", "/healthz", "getHealth", "Check whether the service can take requests", {
+  health: route("get", "/healthz", "getHealth", "Check whether the service can accept requests", {
     description:
-      "For load balancers and monitors: the database answers, and the service is not about to stop.",
+      "For load balancers and monitors. Checks that the database is responding and the service isn't shutting down.",
     tags: ["Operations"],
     security: [],
-    responses: { 200: json(accounts.health, "Both work.") },
+    responses: { 200: json(accounts.health, "The service and database are healthy.") },
     problems: ALWAYS,
   }),
-  alive: route("get", "/livez", "getLiveness", "Check whether the service runs", {
+  alive: route("get", "/livez", "getLiveness", "Check whether the service is running", {
     description: "For liveness probes. It does not query the database.",
     tags: ["Operations"],
     security: [],
-    responses: { 200: json(accounts.alive, "It does.") },
+    responses: { 200: json(accounts.alive, "The service is running.") },
   }),
   nodes: route("get", "/v1/nodes", "listNodes", "Show the state of the quorum's nodes", {
     ...needs("locks:read", "Operations"),
@@ -28,41 +28,41 @@ export const operationRoutes = {
   metrics: route("get", "/metrics", "getMetrics", "Read metrics for Prometheus", {
     ...needs("locks:admin", "Operations"),
     responses: {
-      200: { description: "Prometheus text.", content: { "text/plain": { schema: z.string() } } },
+      200: { description: "Metrics in Prometheus text format.", content: { "text/plain": { schema: z.string() } } },
     },
   }),
-  stuck: route("get", "/v1/stuck", "listStuck", "Show long queues, long holds, losses and failed jobs", {
+  stuck: route("get", "/v1/stuck", "listStuck", "List long queues, long-held locks, lost leases, and failed jobs", {
     ...needs("locks:read", "Operations"),
-    responses: { 200: json(history.stuck, "At most ten of each.") },
+    responses: { 200: json(history.stuck, "Up to ten entries in each category.") },
   }),
 
   // Event streams and history.
   wakeUps: route("post", "/v1/wake-ups", "streamWakeUps", "Subscribe to wake-ups", {
     description:
-      "A stream for clients that wait in a queue (inQueue). After the event `open`, no message is missed. Each " +
-      "`wake-up` carries one message: `granted <nonce> <fence> <store time> <claim window>`, `first <nonce> <ms until the current lease ends>` or `ask`.",
+      "Notifies clients waiting in a queue (see `inQueue`). No messages are missed after the `open` event. Each " +
+      "`wake-up` event carries one message: `granted <nonce> <fence> <store time> <claim window>`, `first <nonce> <ms until the current lease ends>` or `ask`.",
     ...needs("locks:acquire", "Streams"),
     request: { body: body(holding.wakeUpsBody) },
     responses: { 200: stream("Server-sent events.") },
   }),
-  watch: route("post", "/v1/watch", "watchLocks", "Follow who holds and waits for some locks", {
+  watch: route("post", "/v1/watch", "watchLocks", "Stream the holders and waiters of specific locks", {
     description:
-      "Each event `state` contains a LockState: first one for each name, then the event `open`, then one for each change. " +
-      "With `channel`, the data of `open` is that channel if its wake-ups follow as in POST /v1/wake-ups. The stream ends after ten minutes at the latest.",
+      "Sends a `state` event containing a LockState for each lock, then an `open` event, then a `state` event for each change. " +
+      "If you pass `channel` and the stream will also carry its wake-ups (as in POST /v1/wake-ups), the `open` event's data is the channel name. The stream closes within ten minutes.",
     ...needs("locks:read", "Streams"),
     request: { body: body(watching.watchBody) },
     responses: { 200: stream("Server-sent events.") },
   }),
-  watchOnce: route("post", "/v1/watch/once", "readLockStates", "Show who holds and waits for some locks", {
-    description: "What POST /v1/watch begins with, for clients that cannot keep a stream open.",
+  watchOnce: route("post", "/v1/watch/once", "readLockStates", "Get the holders and waiters of specific locks", {
+    description: "Returns the same initial states as POST /v1/watch, for clients that can't keep a stream open.",
     ...needs("locks:read", "Locks"),
     request: { body: body(watching.watchOnceBody) },
     responses: { 200: json(watching.lockStates, "The state of each lock.") },
   }),
-  events: route("get", "/v1/events", "streamEvents", "Follow the events of locks", {
+  events: route("get", "/v1/events", "streamEvents", "Stream lock events", {
     description:
-      "Each event `lock` contains a LockEvent. After a broken stream, send the last id as Last-Event-ID to receive missed events first. " +
-      "An event `gap` means that the history does not go back that far. The stream ends after ten minutes at the latest.",
+      "Each `lock` event contains a LockEvent. When you reconnect, send the last event's ID as Last-Event-ID to receive missed events first. " +
+      "A `gap` event means the history doesn't go back that far. The stream closes within ten minutes.",
     ...needs("locks:read", "Streams"),
     request: {
       query: history.eventsQuery,
@@ -70,7 +70,7 @@ export const operationRoutes = {
     },
     responses: { 200: stream("Server-sent events.") },
   }),
-  history: route("get", "/v1/history", "getHistory", "Read the history of locks", {
+  history: route("get", "/v1/history", "getHistory", "Read the lock history", {
     ...needs("locks:read", "Locks"),
     request: { query: history.historyQuery },
     responses: { 200: json(history.history, "The latest events, oldest first.") },
@@ -79,7 +79,7 @@ export const operationRoutes = {
     "get",
     "/v1/overview",
     "getOverview",
-    "Show grants, contention, waits and losses per minute",
+    "Show acquisitions, contention, wait times, and lost leases per minute",
     {
       ...needs("locks:read", "Locks"),
       request: { query: history.overviewQuery },
@@ -88,13 +88,13 @@ export const operationRoutes = {
   ),
 
   // API keys, permissions, and the audit log.
-  me: route("get", "/v1/me", "getMe", "Show the rights of this key", {
+  me: route("get", "/v1/me", "getMe", "Show the caller's permissions", {
     tags: ["Accounts"],
     security: [{ key: [] }, { jwt: [] }],
-    responses: { 200: json(accounts.me, "The rights of the caller.") },
+    responses: { 200: json(accounts.me, "The caller's permissions.") },
   }),
   createKey: route("post", "/v1/keys", "createKey", "Create an API key", {
-    description: "The key cannot have rights that its creator lacks.",
+    description: "The new key can't have permissions that its creator lacks.",
     ...needs("locks:admin", "Accounts"),
     request: { body: body(accounts.createKeyBody) },
     responses: {
@@ -110,7 +110,7 @@ export const operationRoutes = {
     ...needs("locks:admin", "Accounts"),
     request: { params: z.object({ id: accounts.keyId.openapi({ param: { name: "id", in: "path" } }) }) },
     responses: {
-      204: { description: "The key is revoked. Services can accept it until their cache of keys expires." },
+      204: { description: "The key was revoked. Service instances may accept it until their key cache expires." },
     },
     problems: ["not-found"],
   }),

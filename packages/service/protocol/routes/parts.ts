@@ -57,13 +57,13 @@ const BODY = ["malformed-json", "body-too-large", "unsupported-media-type", "inv
 const HEADERS: Record<number, Record<string, { description: string; schema: object }>> = {
   401: {
     "WWW-Authenticate": {
-      description: "The reason why the key or token was refused.",
+      description: "Why the key or token was rejected.",
       schema: { type: "string" },
     },
   },
-  409: retryAfter("Only with held and queue-full: seconds until the current lease ends."),
+  409: retryAfter("Seconds until the current lease expires. Only set for `held` and `queue-full`."),
   429: retryAfter("Seconds until requests are allowed again."),
-  503: retryAfter("Only with unavailable: seconds until a retry is useful."),
+  503: retryAfter("Seconds to wait before retrying. Only set for `unavailable`."),
 };
 
 function retryAfter(description: string) {
@@ -96,12 +96,12 @@ export const idempotent = z.object({
     .string()
     .optional()
     .openapi({
-      description: `The attempt's id, if the body has no attemptId. ${token.description ?? ""}`.trim(),
+      description: `The attempt ID, if the body has no attemptId. ${token.description ?? ""}`.trim(),
     }),
 });
 
 const fieldError = z.object({
-  field: z.string().openapi({ description: "The name of the value.", example: "ttlMs" }),
+  field: z.string().openapi({ description: "The name of the invalid field.", example: "ttlMs" }),
   detail: z.string(),
 });
 
@@ -120,19 +120,19 @@ export const problem = z
     status: z.int(),
     code: z.enum(Object.keys(PROBLEMS) as [ProblemCode, ...ProblemCode[]]),
     detail: z.string(),
-    errors: z.array(fieldError).optional().describe("Only with invalid-argument."),
+    errors: z.array(fieldError).optional().describe("The invalid fields. Only set for `invalid-argument`."),
     ...waitFields,
-    blocked: z.int().min(0).optional().describe("Only with held: the index of the busy name, from 0."),
+    blocked: z.int().min(0).optional().describe("The zero-based index of the busy lock. Only set for `held`."),
     retryInMs: duration
       .optional()
       .describe(
-        "Only with held, for a request with inQueue, if the locks are on several nodes, which have no queue: when to retry.",
+        "How long to wait before retrying. Only set for `held`, when a request uses `inQueue` with quorum (multi-node) locks, which have no queue.",
       ),
-    storeTime: z.int().optional().describe("Only with held and queue-full: the database's clock."),
+    storeTime: z.int().optional().describe("The database server's time. Only set for `held` and `queue-full`."),
     reason: z
       .enum(["expired", "taken", "max-hold", ...REFUSAL_REASONS])
       .optional()
-      .describe("With lost; with refused if one applies. quota is a used-up plan of the database."),
-    fence: z.int().optional().describe("Only with lost: the lease's fencing token, if known."),
+      .describe("Set for `lost` and, if applicable, `refused`. `quota` means the database plan's limit was exceeded."),
+    fence: z.int().optional().describe("The lease's fencing token, if known. Only set for `lost`."),
   })
   .openapi("Problem") satisfies z.ZodType<ProblemBody>;

@@ -28,13 +28,13 @@ export function readAllowedNames(
 function readPrefixes(claimed: unknown, max: readonly string[] | undefined): readonly string[] {
   const list = Array.isArray(claimed) ? claimed : [];
   if (list.length === 0 || list.length > MAX_PREFIXES || !list.every((it) => prefix.safeParse(it).success))
-    throw new Problem("forbidden", "The token's claim holdfast_prefixes must be a list of 1 to 20 prefixes.");
+    throw new Problem("forbidden", "The token's holdfast_prefixes claim must be a list of 1 to 20 prefixes.");
   if (max === undefined || claimed === max) return list;
   const counting = new Set(list.flatMap((one) => max.flatMap((other) => commonPrefix(one, other))));
   if (counting.size === 0)
     throw new Problem(
       "forbidden",
-      "The token's claim holdfast_prefixes has no prefix that its issuer may grant.",
+      "The token's issuer is not allowed to grant any of the prefixes in its holdfast_prefixes claim.",
     );
   return [...counting];
 }
@@ -45,7 +45,7 @@ function readNames(claimed: unknown, max: readonly string[] = [""]): readonly st
   if (!Array.isArray(claimed) || claimed.length > MAX_NAMES || !claimed.every(isName))
     throw new Problem(
       "forbidden",
-      `The token's claim holdfast_names must be a list of at most ${MAX_NAMES} names of locks.`,
+      `The token's holdfast_names claim must be a list of at most ${MAX_NAMES} lock names.`,
     );
   return claimed.filter((name) => mayPrefix({ prefixes: max }, name));
 }

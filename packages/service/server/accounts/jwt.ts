@@ -86,14 +86,14 @@ function toProblem(error: unknown): Problem {
   if (error instanceof KeysUnavailable)
     return new Problem(
       "unavailable",
-      `${explained("The keys of the token's issuer cannot be fetched", error.message)}.`,
+      `${explained("Could not fetch the token issuer's public keys", error.message)}.`,
       {
         headers: { "retry-after": "5" },
       },
     );
   if (error instanceof errors.JWTExpired) return invalidToken("The token has expired.");
   if (error instanceof errors.JWTClaimValidationFailed)
-    return invalidToken(`The token's claim ${error.claim} is missing or wrong.`);
+    return invalidToken(`The token's ${error.claim} claim is missing or invalid.`);
   return invalidToken("The token is not valid.");
 }
 
@@ -185,7 +185,7 @@ function toPrincipal(issuer: CheckedIssuer, claims: JWTPayload): Principal {
 
 function readSubject({ sub }: JWTPayload): string {
   if (typeof sub !== "string" || sub === "" || sub.length > MAX_SUBJECT || /[\p{Cc}\p{Cs}]/u.test(sub))
-    throw new Problem("forbidden", "The token's claim sub must be 1 to 255 characters of text.");
+    throw new Problem("forbidden", "The token's sub claim must be a string of 1 to 255 printable characters.");
   return sub;
 }
 
@@ -193,7 +193,7 @@ function readTenant(issuer: CheckedIssuer, claims: JWTPayload): string | undefin
   if (issuer.tenantClaim === undefined) return issuer.tenant;
   const named = Object.hasOwn(claims, issuer.tenantClaim) ? claims[issuer.tenantClaim] : undefined;
   const tenant = issuer.tenants?.find((allowed) => allowed === named);
-  if (tenant === undefined) throw new Problem("forbidden", "The token is not for a tenant of its issuer.");
+  if (tenant === undefined) throw new Problem("forbidden", "The token's tenant claim is missing or not allowed.");
   return tenant;
 }
 
@@ -202,6 +202,6 @@ function readScopes(issuer: CheckedIssuer, { scopes, scope }: JWTPayload): reado
   const carried = Array.isArray(scopes) ? scopes : typeof scope === "string" ? scope.split(" ") : [];
   const counting = issuer.scopes.filter((allowed) => carried.includes(allowed));
   if (counting.length === 0)
-    throw new Problem("forbidden", "The token has no scope of this service, such as locks:acquire.");
+    throw new Problem("forbidden", "The token has no scope that this service accepts, such as locks:acquire.");
   return counting;
 }

@@ -64,7 +64,7 @@ export function forgetKey(service: Service, id: string): void {
 function charge(cache: { paidAt: number }, now: number): () => void {
   const paidAt = Math.max(cache.paidAt, now);
   if (paidAt - now >= BURST * REFILL_MS)
-    throw new Problem("rate-limited", "Too many requests with unknown keys.");
+    throw new Problem("rate-limited", "Too many requests with unknown API keys.");
   cache.paidAt = paidAt + REFILL_MS;
   return () => {
     cache.paidAt -= REFILL_MS;

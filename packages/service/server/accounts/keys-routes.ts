@@ -69,7 +69,7 @@ export const revokeKey: Handler<"revokeKey"> = async (c, { params: { id } }) => 
   // An earlier request may have deleted the key but lost the response, so evict it from the cache too.
   if (record === undefined) forgetKey(service, id);
   if (record === undefined || !canManage(principal, record))
-    throw new Problem("not-found", "There is no key with this id.");
+    throw new Problem("not-found", "There is no API key with this ID.");
   try {
     await removeKeys(service, record.tenant, [id]);
   } finally {
@@ -91,7 +91,7 @@ function tenantFor(c: ServiceContext, named: string | undefined): string | undef
   if (named === undefined || named === principal.tenant) return principal.tenant;
   if (principal.via !== "operator") throw foreignTenant();
   if (principal.tenant !== undefined)
-    throw unprocessable([{ field: "tenant", detail: "differs from the header Holdfast-Tenant." }]);
+    throw unprocessable([{ field: "tenant", detail: "does not match the Holdfast-Tenant header." }]);
   checkTenantFits(service, named, "tenant");
   return named;
 }
@@ -117,7 +117,7 @@ async function makeRoom({ var: { service } }: ServiceContext, tenant: string | u
       ended.map(({ id }) => id),
     );
   if (records.length - ended.length >= MAX_KEYS)
-    throw new Problem("forbidden", `The limit of ${MAX_KEYS} keys is reached. Revoke unused keys.`);
+    throw new Problem("forbidden", `The limit of ${MAX_KEYS} keys has been reached. Revoke unused keys.`);
 }
 
 function toKeyInfo({ sha256: _, ...record }: KeyRecord): KeyInfo {
@@ -141,7 +141,7 @@ export const listKeys: Handler<"keys"> = async (c, { query: { contains = "", cur
   const { service, principal } = c.var;
   const after = Number(cursor);
   if (!Number.isSafeInteger(after))
-    throw unprocessable([{ field: "cursor", detail: "must be the cursor of the previous page." }]);
+    throw unprocessable([{ field: "cursor", detail: "must be the cursor returned with the previous page." }]);
   // Only the operator's own keys have no tenant, and only the operator can see all keys.
   const context = tenantContext(c);
   const mine = principal.via === "operator" || principal.tenant !== undefined;

@@ -43,7 +43,7 @@ export function checkName(c: ServiceContext, name: string): void {
   if (!mayName(c.get("principal"), name))
     throw new Problem(
       "forbidden",
-      "The key does not allow names with this prefix. GET /v1/me lists the prefixes and names that it allows.",
+      "This key or token cannot access this lock name. GET /v1/me lists the allowed prefixes and names.",
     );
 }
 
@@ -65,8 +65,8 @@ export function checkTtl(c: ServiceContext, ttlMs: number, field = "ttlMs"): voi
     throw unprocessable([{ field, detail: `must be at most ${maxTtlMs} with this key.` }]);
   if (maxTtlMs === undefined && ttlMs > msUntilExpiry(principal) + MAX_MINUTES_PAST_EXPIRY * 60_000)
     throw invalidToken(
-      `${field} would end more than ${MAX_MINUTES_PAST_EXPIRY} minutes after the token expires. ` +
-        "Ask for less, use a token that lasts longer, or allow it with the maxTtlMs of the issuer or key.",
+      `${field} would make the lease outlast the token by more than ${MAX_MINUTES_PAST_EXPIRY} minutes. ` +
+        "Request a shorter lease, use a longer-lived token, or set maxTtlMs on the issuer or key.",
     );
 }
 
@@ -75,10 +75,10 @@ type Rights = Pick<Principal, "scopes" | "prefixes" | "maxTtlMs" | "rateLimit" |
 /** Describes a permission that the principal lacks, or returns `undefined` if it has them all. */
 export function findMissingRight(principal: Principal, rights: Rights): string | undefined {
   const scope = rights.scopes.find((wanted) => !hasScope(principal, wanted));
-  if (scope !== undefined) return `the scope ${scope}`;
+  if (scope !== undefined) return `the ${scope} scope`;
   if (!rights.prefixes.every((prefix) => mayPrefix(principal, prefix))) return "one of the prefixes";
-  if (exceeds(rights.maxTtlMs, principal.maxTtlMs)) return `leases of more than ${principal.maxTtlMs} ms`;
-  if (isFaster(rights.rateLimit, principal.rateLimit)) return "a higher rate";
+  if (exceeds(rights.maxTtlMs, principal.maxTtlMs)) return `leases longer than ${principal.maxTtlMs} ms`;
+  if (isFaster(rights.rateLimit, principal.rateLimit)) return "a higher rate limit";
   if (exceeds(rights.expiresAt, principal.expiresAt)) return "a later expiry";
   return undefined;
 }
@@ -109,7 +109,7 @@ export function grantable(
   };
   const missing = findMissingRight(principal, rights);
   if (missing !== undefined)
-    throw new Problem("forbidden", `This key cannot create a key with a right that it lacks: ${missing}.`);
+    throw new Problem("forbidden", `The new key cannot have a permission that your key lacks: ${missing}.`);
   return rights;
 }
 
@@ -127,11 +127,11 @@ export function inTenant(service: Service, principal: Principal, named: string |
 }
 
 export function foreignTenant(): Problem {
-  return new Problem("forbidden", "This key is not for that tenant.");
+  return new Problem("forbidden", "This key cannot access the requested tenant.");
 }
 
 export function checkTenantFits({ options }: Service, tenant: string, field: string): void {
   const max = maxTenantLength(options.namespace);
   if (tenant.length > max)
-    throw unprocessable([{ field, detail: `must have at most ${max} characters in this service.` }]);
+    throw unprocessable([{ field, detail: `must be at most ${max} characters long on this service.` }]);
 }

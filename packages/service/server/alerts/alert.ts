@@ -25,9 +25,9 @@ export const MAX_LOSSES = 200;
 const MANY: Readonly<Record<Rule, string>> = {
   failed: "jobs have failed",
   overdue: "jobs are overdue",
-  held: "locks have been held for long",
-  waited: "locks have been waited for long",
-  loss: "leases have expired or were lost, or their locks were broken",
+  held: "locks have been held for a long time",
+  waited: "locks have had callers waiting for a long time",
+  loss: "leases expired, were lost, or were force-released",
 };
 
 export function alertFor(

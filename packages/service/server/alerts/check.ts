@@ -98,8 +98,8 @@ async function checkDueTenants(
   if (!scan.complete)
     reportTrouble(
       own,
-      "The scan has not covered the database yet, so locks that SDKs take directly may be missing.",
+      "The database scan has not finished yet, so alerts may miss locks that SDKs acquire directly.",
     );
   if (!tenants.complete)
-    reportTrouble(own, `Only the ${MAX_TENANTS} tenants that were active last are checked.`);
+    reportTrouble(own, `Only the ${MAX_TENANTS} most recently active tenants are checked for alerts.`);
 }

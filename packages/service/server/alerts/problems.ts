@@ -49,7 +49,7 @@ export function heldProblem(lock: SeenLock, since: number, now: number): Finding
   const waiting = liveWaiters(lock);
   const by = nameInMetadata(holder?.metadata);
   const held = `${name} has been held for ${lasting(now - since)}${by ? ` by ${by}` : ""}`;
-  const text = `${held}; ${waiting || "nobody"} ${waiting > 1 ? "wait" : "waits"} for it.`;
+  const text = `${held}; ${waiting || "no"} ${waiting > 1 ? "callers are" : "caller is"} waiting for it.`;
   const occurrence = kind === "mutex" ? undefined : holder?.fence;
   return { key: heldKey(lock), occurrence, rule: "held", name, since, text };
 }
@@ -57,7 +57,7 @@ export function heldProblem(lock: SeenLock, since: number, now: number): Finding
 export function waitedProblem(lock: SeenLock, since: number, now: number): Finding {
   const { name, joinedAt } = lock;
   const waiting = liveWaiters(lock);
-  const text = `${waiting} ${waiting === 1 ? "waits" : "wait"} for ${name}, the first for ${lasting(now - since)}.`;
+  const text = `${waiting} ${waiting === 1 ? "waiter" : "waiters"} for ${name}; longest wait: ${lasting(now - since)}.`;
   return { key: waitedKey(lock), occurrence: joinedAt, rule: "waited", name, since, text };
 }
 
@@ -66,8 +66,8 @@ export function lossProblem(event: LockEventBody): Finding {
   const owner = holderName ?? actorLabel;
   const text =
     type === "broken"
-      ? `${name}: ${actorLabel} broke the lock${holderName ? ` of ${holderName}` : ""}${reason === undefined ? "" : ` (${reason})`}.`
-      : `${name}: the lease of ${owner} ${type === "expired" ? "expired while its holder was active" : "was lost"}.`;
+      ? `${name}: ${actorLabel} force-released the lock${holderName ? ` held by ${holderName}` : ""}${reason === undefined ? "" : ` (${reason})`}.`
+      : `${name}: ${owner}'s lease ${type === "expired" ? "expired while its holder was active" : "was lost"}.`;
   return { key: `loss ${id}`, rule: "loss", name, since, text };
 }
 

@@ -92,7 +92,7 @@ async function sendTo(
       ? undefined
       : await post(alerts, webhook, message).catch(
           (error: Error) =>
-            `did not answer (${error.name}): ${describeFetchError(error, webhook.url, webhook.secret)}`,
+            `did not respond (${error.name}): ${describeFetchError(error, webhook.url, webhook.secret)}`,
         );
   // Webhook URLs are secret, so identify the webhook by number.
   if (failure !== undefined)
@@ -115,7 +115,7 @@ function countChanges({ alerts, resolved }: Sent): number {
 async function post({ allowInside = false, resolve }: AlertsOptions, webhook: AlertWebhook, changes: Sent) {
   const { hostname } = new URL(webhook.url);
   if (!allowInside && resolve && (await resolve(hostname)).some(isInside))
-    return "leads into the network; set allowInside to allow that";
+    return "resolves to a private network address; set allowInside to allow it";
   const sent = [...changes.alerts, ...changes.resolved.map(({ id }) => ({ id: `${id} resolved` }))];
   const id = await attemptHash(sent.map((alert) => alert.id).join("\n"));
   const { headers, body } = await messageFor(webhook, changes, id, Date.now());
@@ -127,7 +127,7 @@ async function post({ allowInside = false, resolve }: AlertsOptions, webhook: Al
     redirect: "manual",
     signal: AbortSignal.timeout(TIMEOUT_MS),
   });
-  if (!answer.ok) return `answered ${await describeResponse(answer)}`;
+  if (!answer.ok) return `returned ${await describeResponse(answer)}`;
   await answer.body?.cancel();
   return undefined;
 }

@@ -7,10 +7,10 @@ const INFO = {
   title: "Holdfast",
   version: "1",
   description:
-    "Locks over HTTP. A lease lasts for a limited time. Its fencing token `fence` increases with each grant of a name, so that " +
-    "resources can refuse late writes. Errors are `application/problem+json` with a stable `code`. " +
-    "Names in paths are percent-encoded UTF-8, as encodeURIComponent returns them. Behind a proxy that changes paths, put " +
-    "`-` in the name's place, and the name into the query: `/v1/locks/-/acquire?name=a%2Fb`.",
+    "Distributed locks over HTTP. Each lease lasts a limited time and has a fencing token (`fence`) that increases every time the lock is acquired, so " +
+    "your resources can reject stale writes. Errors are `application/problem+json` with a stable `code`. " +
+    "Percent-encode lock names in paths as UTF-8, for example with `encodeURIComponent`. If a proxy rewrites paths, use " +
+    "`-` in the path and pass the name in the query string: `/v1/locks/-/acquire?name=a%2Fb`.",
   license: { name: "MIT", identifier: "MIT" },
 };
 
@@ -19,13 +19,13 @@ export function mountDocument(app: ServiceApp): void {
   registry.registerComponent("securitySchemes", "key", {
     type: "http",
     scheme: "bearer",
-    description: "An API key, or the operator's key.",
+    description: "An API key or the operator key.",
   });
   registry.registerComponent("securitySchemes", "jwt", {
     type: "http",
     scheme: "bearer",
     bearerFormat: "JWT",
-    description: "A token of one of the configured issuers.",
+    description: "A JWT from one of the configured issuers.",
   });
   for (const [code, { status, title }] of Object.entries(PROBLEMS))
     registry.registerComponent("examples", code, {

@@ -73,10 +73,10 @@ export function exposition(tenants: readonly TenantCounters[]): string {
     );
     return family(metric, "histogram", help, samples);
   };
-  const waits = "Time spent waiting for locks, with or without a grant.";
-  const holds = "Time that leases were held, by the way they ended.";
+  const waits = "Time spent waiting for locks, whether or not they were acquired.";
+  const holds = "How long leases were held, by outcome.";
   return (
-    family(events, "counter", "Events of locks through this service.", totals) +
+    family(events, "counter", "Lock events for requests made through this service.", totals) +
     histogram("holdfast_lock_wait_seconds", waits, ["acquired", "timed-out"]) +
     histogram("holdfast_lock_hold_seconds", holds, ["released", "expired", "lost", "broken"])
   );

@@ -18,7 +18,7 @@ const MAX_WORKER_READS = 36;
 export const events: Handler<"events"> = async (c, { query }) => {
   const after = c.req.header("last-event-id") || undefined;
   if (after !== undefined && !/^\d{1,19}-\d{1,19}$/.test(after))
-    throw unprocessable([{ field: "Last-Event-ID", detail: "must be the id of an event." }]);
+    throw unprocessable([{ field: "Last-Event-ID", detail: "must be an event ID." }]);
   const { service, keys, tenant, onEvent, db } = tenantContext(c);
   const maxReads = getRuntimeKey() === "workerd" ? MAX_WORKER_READS : undefined;
   db.reserve(maxReads ?? 0);

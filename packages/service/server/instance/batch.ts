@@ -98,7 +98,7 @@ async function sendTogether(client: RedisClient, group: readonly Waiting[]): Pro
 function createRequester(send: Send): Requester {
   async function request({ path = [], body }: UpstashRequest) {
     if (path[0] === "pipeline") return send(body as Command[]);
-    if (path.length > 0) throw new TypeError("A batch has no transactions or subscriptions.");
+    if (path.length > 0) throw new TypeError("Batches do not support transactions or subscriptions.");
     const [reply] = await send([body as Command]);
     return reply;
   }

@@ -33,7 +33,7 @@ export class RedisClient extends Redis {
   /** Sends the commands in one request. */
   async sendAll(commands: readonly Command[]): Promise<CommandReply[]> {
     const replies: unknown = await this.client.request({ path: ["pipeline"], body: commands });
-    if (!Array.isArray(replies)) throw new TypeError("The reply is not a list.");
+    if (!Array.isArray(replies)) throw new TypeError("The database reply is not an array.");
     return replies;
   }
 }

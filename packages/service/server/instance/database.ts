@@ -35,7 +35,7 @@ export function findField(fields: readonly string[], name: string): string | und
 export function newerFormat(what: string): Problem {
   return new Problem(
     "newer-format",
-    `A newer version of Holdfast has stored ${what}. Retry the request, and upgrade this service.`,
+    `A newer version of Holdfast stored ${what}. Retry the request, and upgrade this service.`,
   );
 }
 
@@ -58,10 +58,10 @@ export function databaseProblem(error: unknown): Problem {
   const { name, message } = error instanceof Error ? error : new Error("not an Error");
   if (name !== "UpstashError") return new DatabaseUnavailable();
   if (/^(?:WRONGPASS|NOAUTH|Unauthorized)/i.test(message))
-    return misconfigured(`the database does not accept ${OPTION_NAMES.token}.`);
+    return misconfigured(`the database rejected ${OPTION_NAMES.token}.`);
   // Keep only the words before any value, such as "ERR max requests limit exceeded".
   const [why = ""] = /^[A-Z]+ [A-Za-z ,-]*[A-Za-z](?=[^\w]|$)/.exec(message) ?? [];
-  return new Problem("refused", `The database refused a command of this service${why && `: ${why}`}.`, {
+  return new Problem("refused", `The database rejected a command from this service${why && `: ${why}`}.`, {
     members: { reason: findRefusalReason(message) },
   });
 }
@@ -71,7 +71,7 @@ export class DatabaseUnavailable extends Problem {
   readonly explanation: string;
 
   constructor(explanation = "") {
-    super("unavailable", `${explained("The database does not answer", explanation)}.`);
+    super("unavailable", `${explained("The database is not responding", explanation)}.`);
     this.explanation = explanation;
   }
 }

@@ -11,7 +11,7 @@ export function toProblem(error: unknown): Problem {
   if (error instanceof UnacknowledgedError && error.code === "unavailable")
     return new Problem("under-replicated", error.message);
   if (error instanceof HoldfastError) return fromCode(error);
-  return new Problem("internal", "Unexpected error. See the log of this service.");
+  return new Problem("internal", "Unexpected error. Check the lock service's logs.");
 }
 
 /** @param others - Problem members in addition to those in `state`. */
@@ -42,7 +42,7 @@ function fromCode({ code, message, reason }: HoldfastError): Problem {
       return new Problem(code, message, { members: { reason } });
     case "unauthorized":
       return misconfigured(
-        `the lock store refused ${OPTION_NAMES.token}, or a node refused its token in ${OPTION_NAMES.nodes}.`,
+        `the lock store rejected ${OPTION_NAMES.token}, or a node rejected its token in ${OPTION_NAMES.nodes}.`,
       );
     default:
       return new Problem("unavailable", withoutHost(message));

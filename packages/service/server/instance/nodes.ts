@@ -21,7 +21,7 @@ const KNOWN = ["maxTtlMs", "nodeTimeoutMs", "driftFactor", "writeBack", "restart
 export function createNodes({ nodes, quorum, namespace }: CheckedOptions): Nodes | undefined {
   const names = OPTION_NAMES;
   if (nodes === undefined) {
-    if (quorum !== undefined) throw misconfigured(`${names.quorum} needs ${names.nodes}.`);
+    if (quorum !== undefined) throw misconfigured(`${names.quorum} requires ${names.nodes}.`);
     return undefined;
   }
   checkNodes(nodes);
@@ -44,13 +44,13 @@ export function createNodes({ nodes, quorum, namespace }: CheckedOptions): Nodes
 function checkNodes(nodes: readonly LockNode[]): void {
   const name = OPTION_NAMES.nodes;
   if (!Array.isArray(nodes) || nodes.length < 3 || nodes.length > 9)
-    throw misconfigured(`${name} must be a list of 3 to 9 databases, each with its url and token.`);
+    throw misconfigured(`${name} must be a list of 3 to 9 databases, each with a url and token.`);
   const urls = new Set<string>();
   for (const [i, node] of nodes.entries()) {
     const { url, token } = (node ?? {}) as Partial<LockNode>;
-    if (!url || !token) throw misconfigured(`${name}: the url and the token of node ${i + 1} must be set.`);
+    if (!url || !token) throw misconfigured(`${name}: node ${i + 1} must have a url and a token.`);
     if (urls.has(url))
-      throw misconfigured(`${name}: node ${i + 1} is listed twice, but each database has one vote.`);
+      throw misconfigured(`${name}: node ${i + 1} is listed twice, but each database can only vote once.`);
     urls.add(url);
   }
 }
@@ -74,7 +74,7 @@ export function withOwnerLimit(commands: LockCommands): LockCommands {
 
 function fitting(claim: Claim): Claim {
   if (claim.owner.length <= MAX_OWNER_LENGTH) return claim;
-  const detail = `must have at most ${MAX_OWNER_LENGTH} characters if locks are on several nodes.`;
+  const detail = `must be at most ${MAX_OWNER_LENGTH} characters long for quorum (multi-node) locks.`;
   throw unprocessable([{ field: "owner", detail }]);
 }
 

@@ -26,8 +26,8 @@ export function notices(service: Service): string {
     VOTES.map((vote) => sample(node, { node: label, vote }, of.get(vote) ?? 0)),
   );
   return (
-    family(node, "counter", "Replies of the nodes to requests of this isolate.", counts) +
-    family(replicas, "counter", "Requests of this isolate that too few replicas acknowledged.", [
+    family(node, "counter", "Quorum node replies to requests from this service instance.", counts) +
+    family(replicas, "counter", "Requests from this service instance that too few replicas acknowledged.", [
       `${replicas} ${underReplicated}`,
     ])
   );

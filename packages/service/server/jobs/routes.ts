@@ -49,7 +49,7 @@ export const jobHandlers = {
     // Each `once` key is treated as a separate job.
     const jobs = tasks.map((task) => JSON.stringify("once" in task ? [task.once] : task.job));
     if (new Set(jobs).size > 1)
-      throw unprocessable([{ field: "tasks", detail: "must all belong to one job." }]);
+      throw unprocessable([{ field: "tasks", detail: "must all belong to the same job." }]);
     return c.json(await lookAs(c.var.principal, cronCommands(c), { tasks, results, details }), 200);
   },
   job: async (c, { params: { job }, query: { limit } }) => {

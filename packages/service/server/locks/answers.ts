@@ -51,7 +51,7 @@ export function busy(request: LockRequest, reply: NotFree & { readonly blocked: 
   const others = { ...again, storeTime, ...blockedBy(request, name) };
   const state = { freeInMs, heldForMs, position: 0 };
   if (status === "full")
-    return held("queue-full", `${place} others are already waiting for ${lock}.`, state, others);
+    return held("queue-full", `${place} other callers are already waiting for ${lock}.`, state, others);
   return held("held", `${lock} is not free; it was last granted ${heldForMs} ms ago.`, state, others);
 }
 

@@ -63,7 +63,7 @@ function idempotencyKey(c: ServiceContext): string | undefined {
 
 function agree(inBody: string | undefined, inHeader: string | undefined): string | undefined {
   if (inBody !== undefined && inHeader !== undefined && inBody !== inHeader)
-    throw unprocessable([{ field: "attemptId", detail: "differs from the header Idempotency-Key." }]);
+    throw unprocessable([{ field: "attemptId", detail: "does not match the Idempotency-Key header." }]);
   return inBody ?? inHeader;
 }
 
@@ -84,7 +84,7 @@ async function boundAttempt(principal: Principal, attemptId: string): Promise<st
       start + (isElection(attemptId) ? `election-${await short(attemptId, 13)}` : await short(attemptId, 22))
     );
   if (attemptId.startsWith(start)) return attemptId;
-  throw unprocessable([{ field: "attemptId", detail: "names an attempt of another key." }]);
+  throw unprocessable([{ field: "attemptId", detail: "belongs to a different API key or user." }]);
 }
 
 /** Whether a user or API key made the attempt, rather than the operator or an SDK. */

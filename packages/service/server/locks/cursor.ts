@@ -36,5 +36,5 @@ function readName(cursor: string): string {
 }
 
 export function wrongCursor(): Problem {
-  return unprocessable([{ field: "cursor", detail: "must be the cursor of the previous page." }]);
+  return unprocessable([{ field: "cursor", detail: "must be the cursor returned with the previous page." }]);
 }

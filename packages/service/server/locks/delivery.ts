@@ -60,7 +60,7 @@ function lastByteLater(
 }
 
 export function stopping(): Problem {
-  const detail = "This instance is about to stop. Retry the request; another one will answer.";
+  const detail = "This instance is shutting down. Retry the request to reach another instance.";
   return new Problem("stopping", detail);
 }
 

@@ -107,7 +107,7 @@ export const convert: Handler<"convert"> = async (c, { params: { name }, body })
     return c.json({ fence: reply.fence, remainingMs: reply.remainingMs }, 200);
   }
   if (reply.status === "refused")
-    throw new Problem("other-readers", `${JSON.stringify(name)} has other readers, or a lock-delay.`);
+    throw new Problem("other-readers", `${JSON.stringify(name)} has other readers or an active lock delay.`);
   if (!isCheck) record(c, { ...event, type: "lost", fence });
   throw new LockLostError(name, fence, "taken");
 };

@@ -16,7 +16,7 @@ class Outage {
   async spare<T>(options: RunOptions, work: (options: RunOptions) => Promise<T>): Promise<T> {
     if (this.#failures < FAILURES) return this.watch(() => work(options));
     const now = performance.now();
-    if (now < this.#nextAt) throw new HoldfastError("unavailable", "the lock store does not answer.");
+    if (now < this.#nextAt) throw new HoldfastError("unavailable", "the lock store is not responding.");
     this.#nextAt = now + PAUSE_MS;
     return this.watch(() => work({ ...options, retryWhile: () => false }));
   }

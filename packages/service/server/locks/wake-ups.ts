@@ -14,7 +14,7 @@ export const wakeUps: Handler<"wakeUps"> = async (c, { body: { channel } }) => {
   if (!subscribe)
     throw new Problem(
       "invalid-argument",
-      "These locks are on several nodes, which have no channels. Repeat the acquire after retryInMs.",
+      "Quorum (multi-node) locks do not support wake-up channels. Retry the acquire request after retryInMs.",
     );
   const stream = createEventStream(c);
   // The client only receives this once the subscription succeeds.

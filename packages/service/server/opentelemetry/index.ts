@@ -51,14 +51,14 @@ function measuring(meter: Meter): (event: ServiceEvent) => void {
     meter.createHistogram(name, { unit: "s", description, advice: { explicitBucketBoundaries: bounds } });
   const requests = seconds("http.server.request.duration", "Duration of HTTP server requests.", SECONDS);
   const waits = seconds("holdfast.lock.wait.duration", "Time spent waiting for locks.", SECONDS);
-  const holds = seconds("holdfast.lock.hold.duration", "Time that leases were held.", HOLD_SECONDS);
+  const holds = seconds("holdfast.lock.hold.duration", "How long leases were held.", HOLD_SECONDS);
   const events = meter.createCounter("holdfast.lock.events", {
     unit: "{event}",
-    description: "Events of locks.",
+    description: "Lock events.",
   });
   const failures = meter.createCounter("holdfast.trouble", {
     unit: "{failure}",
-    description: "Failures of the database.",
+    description: "Database failures.",
   });
   return (event) => {
     if (event.type === "request") requests.record(event.durationMs / 1000, ofRequest(event));

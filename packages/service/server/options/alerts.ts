@@ -61,10 +61,10 @@ const KNOWN = [
 export function checkAlerts(alerts: AlertsOptions | undefined): void {
   if (alerts === undefined) return;
   const unknown = Object.keys(alerts).find((name) => !KNOWN.includes(name));
-  if (unknown !== undefined) throw misconfigured(`${OPTION} has no setting ${JSON.stringify(unknown)}.`);
+  if (unknown !== undefined) throw misconfigured(`${OPTION} has an unknown setting: ${JSON.stringify(unknown)}.`);
   const { webhooks, dashboardUrl, allowInside = false } = alerts;
   if (!Array.isArray(webhooks) || webhooks.length === 0 || webhooks.length > 10)
-    throw misconfigured(`${OPTION}: webhooks must be a list of 1 to 10.`);
+    throw misconfigured(`${OPTION}: webhooks must be a list of 1 to 10 entries.`);
   if (!/^https?:$/.test(parseUrl(dashboardUrl)?.protocol ?? ""))
     throw misconfigured(
       `${OPTION}: dashboardUrl must be the dashboard's URL, such as https://locks.example.com.`,
@@ -72,7 +72,7 @@ export function checkAlerts(alerts: AlertsOptions | undefined): void {
   for (const name of ["heldMs", "waitedMs"] as const) {
     const ms = alerts[name] ?? MIN_MS;
     if (ms !== false && !(Number.isInteger(ms) && ms >= MIN_MS && ms <= MAX_MS))
-      throw misconfigured(`${OPTION}: ${name} must be a whole number from ${MIN_MS} to ${MAX_MS}, or false.`);
+      throw misconfigured(`${OPTION}: ${name} must be an integer from ${MIN_MS} to ${MAX_MS}, or false.`);
   }
   for (const [i, webhook] of webhooks.entries()) {
     const wrong = wrongWith(webhook, allowInside);
@@ -83,13 +83,13 @@ export function checkAlerts(alerts: AlertsOptions | undefined): void {
 function wrongWith({ url: text, kind = "signed", secret }: AlertWebhook, allowInside: boolean) {
   const url = parseUrl(text);
   if (url === undefined || !/^https?:$/.test(url.protocol)) return "must have an https URL";
-  if (url.username !== "" || url.password !== "") return "must have no user or password in its URL";
-  if (!allowInside && isInside(url.hostname)) return "is inside the network; set allowInside to allow it";
+  if (url.username !== "" || url.password !== "") return "must not have a username or password in its URL";
+  if (!allowInside && isInside(url.hostname)) return "has a private network address; set allowInside to allow it";
   if (!allowInside && url.protocol !== "https:") return "must have an https URL";
-  if (kind !== "slack" && kind !== "signed") return 'must have the kind "slack" or "signed"';
+  if (kind !== "slack" && kind !== "signed") return 'must have kind set to "slack" or "signed"';
   if (kind === "signed" && (secret ?? "").length < 24) return "needs a secret of at least 24 characters";
   if (kind === "signed" && signingKeys(secret ?? "").length === 0)
-    return "has a secret whose part after whsec_ is not base64";
+    return "has an invalid secret: the part after whsec_ must be base64";
   return undefined;
 }
 

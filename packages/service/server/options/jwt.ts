@@ -14,7 +14,7 @@ const prefixTemplate = z
   .max(LIMITS.nameLength.max)
   .refine(
     (text) => text.replaceAll(/\{sub\}(?=[^\w.!~*'()%{-])/g, "").search(/[{}]/) === -1,
-    "can contain {sub}, followed by a character such as : or /, but no other braces",
+    "can only use braces in {sub}, which must be followed by a separator such as : or /",
   );
 
 const issuer = z
@@ -28,7 +28,7 @@ const issuer = z
     algorithms: z.array(z.enum(["HS256", "ES256", "RS256"])).min(1),
     secret: z
       .string()
-      .refine((text) => new TextEncoder().encode(text).length >= 32, "must have at least 32 bytes")
+      .refine((text) => new TextEncoder().encode(text).length >= 32, "must be at least 32 bytes long")
       .optional(),
     jwksUrl: z.string().refine(isSafeUrl, "must be an https URL").optional(),
     jwks: z.looseObject({ keys: z.array(publicKey).min(1) }).optional(),
@@ -55,18 +55,18 @@ const issuer = z
   )
   .refine((it) => (it.tenantClaim === undefined) === (it.tenants === undefined), {
     path: ["tenants"],
-    message: "must be set with tenantClaim, and only then",
+    message: "is required with tenantClaim and not allowed without it",
   })
   .refine((it) => it.tenant === undefined || it.tenantClaim === undefined, {
     path: ["tenant"],
-    message: "must not be set with tenantClaim",
+    message: "cannot be combined with tenantClaim",
   })
   .transform((it) => ({ ...it, name: it.name ?? parseHost(it.issuer) }));
 
 const issuers = z
   .array(issuer)
-  .refine((list) => differ(list.map((it) => it.issuer)), "must have different issuers")
-  .refine((list) => differ(list.map((it) => it.name)), "must have different names");
+  .refine((list) => differ(list.map((it) => it.issuer)), "must not contain duplicate issuers")
+  .refine((list) => differ(list.map((it) => it.name)), "must not contain duplicate names");
 
 /** @throws Problem `misconfigured`, naming the invalid option but not its value. */
 export function checkIssuers(given: unknown, option: string, namespace: string): readonly CheckedIssuer[] {
@@ -74,7 +74,7 @@ export function checkIssuers(given: unknown, option: string, namespace: string):
   const fits = ({ tenant = "", tenants = [] }: z.output<typeof issuer>) =>
     [tenant, ...tenants].every((text) => text.length <= max);
   const fitting = issuers.refine((list) => list.every(fits), {
-    message: `must have tenants of at most ${max} characters with this namespace`,
+    message: `tenant names must be at most ${max} characters long with this namespace`,
   });
   return checkOption(fitting, given, option) as readonly CheckedIssuer[];
 }

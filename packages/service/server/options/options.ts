@@ -113,11 +113,11 @@ export function checkOptions(options: LockServiceOptions): CheckedOptions {
   if (missing.length > 0) throw misconfigured(`${missing.join(", ")} must be set.`);
   if (!/^[\x21-\x7e]+$/.test(operatorKey ?? ""))
     throw misconfigured(
-      `${OPTION_NAMES.operatorKey} must consist of printable ASCII characters without blanks.`,
+      `${OPTION_NAMES.operatorKey} must contain only printable ASCII characters, with no spaces.`,
     );
   if (!allowedOrigins.every(isOrigin))
     throw misconfigured(
-      `${OPTION_NAMES.allowedOrigins} contains an invalid origin. Use the form https://app.example, without a path, * or a slash at the end.`,
+      `${OPTION_NAMES.allowedOrigins} contains an invalid origin. Use the form https://app.example, with no path, wildcard, or trailing slash.`,
     );
   checkAlerts(options.alerts);
   return {

@@ -11,17 +11,17 @@ import { maySeeJob } from "./stuck.ts";
 
 const HELP = {
   holdfast_locks_held: "Locks that are currently held.",
-  holdfast_locks_waiting: "Waiters for locks, without those that are gone.",
-  holdfast_locks_unchecked_queues: "Queues in which waiters that are gone still count.",
-  holdfast_lock_longest_hold_seconds: "Longest time that a current lock has been held, except by leaders.",
+  holdfast_locks_waiting: "Callers waiting for locks, excluding disconnected or timed-out waiters.",
+  holdfast_locks_unchecked_queues: "Queues whose counts may still include disconnected or timed-out waiters.",
+  holdfast_lock_longest_hold_seconds: "Longest time any current lock has been held, excluding leader elections.",
   holdfast_lock_longest_wait_seconds:
-    "Longest time that a first waiter has been waiting, except for leadership.",
-  holdfast_locks_complete: "0 if the gauges of locks are missing, or may lack locks or their oldest holders.",
-  holdfast_locks_scan_age_seconds: "Locks that SDKs have taken directly within this time may be missing.",
+    "Longest current wait at the front of a lock's queue, excluding leader elections.",
+  holdfast_locks_complete: "0 if the lock gauges are unavailable or may omit some locks or their oldest holders.",
+  holdfast_locks_scan_age_seconds: "Age of the last full scan. Newer locks acquired directly by SDKs may be missing.",
   holdfast_jobs_overdue: "Jobs that were due more than a minute ago and have not succeeded since.",
   holdfast_jobs_failed: "Jobs that have failed or were abandoned, and have not succeeded since.",
-  holdfast_jobs_complete: "0 if the gauges of jobs are missing or may lack jobs.",
-  holdfast_jobs_age_seconds: "Time since all jobs were read. Failures count at once.",
+  holdfast_jobs_complete: "0 if the job gauges are unavailable or may omit some jobs.",
+  holdfast_jobs_age_seconds: "Time since the full job list was last read. New failures are counted immediately.",
 } as const;
 
 type Values = Partial<Record<keyof typeof HELP, number>>;

@@ -91,7 +91,7 @@ function json(env: ServiceVariables, name: keyof ServiceVariables): unknown {
     const value: unknown = JSON.parse(text);
     if (typeof value === "object" && value !== null) return value;
   } catch {}
-  throw misconfigured(`${name} must be a JSON object or list.`);
+  throw misconfigured(`${name} must be a JSON object or array.`);
 }
 
 function isOff(env: ServiceVariables, name: keyof ServiceVariables): boolean {
@@ -109,12 +109,12 @@ function isOff(env: ServiceVariables, name: keyof ServiceVariables): boolean {
 function readIssuers(env: ServiceVariables): readonly JwtIssuer[] {
   const issuers = json(env, "HOLDFAST_JWT") ?? [];
   const secret = readVariable(env, "HOLDFAST_JWT_SECRET");
-  if (!Array.isArray(issuers)) throw misconfigured("HOLDFAST_JWT must be a JSON list of issuers.");
+  if (!Array.isArray(issuers)) throw misconfigured("HOLDFAST_JWT must be a JSON array of issuers.");
   const without = issuers.filter((issuer) => needsSecret(issuer));
   if (without.length > 1)
-    throw misconfigured("HOLDFAST_JWT has several issuers with HS256: set the secret of each in the list.");
+    throw misconfigured("HOLDFAST_JWT has multiple HS256 issuers. Give each one its own secret field.");
   if (without.length === 1 && secret === "")
-    throw misconfigured("HOLDFAST_JWT_SECRET must be set for the issuer with HS256.");
+    throw misconfigured("HOLDFAST_JWT_SECRET must be set for the HS256 issuer.");
   return issuers.map((issuer) => (needsSecret(issuer) ? { ...issuer, secret } : issuer));
 }
 
