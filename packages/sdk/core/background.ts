@@ -65,7 +65,7 @@ function frozen(maker: string): string {
 function advise(maker: string, otherOptions: string): string {
   const isClass = /^[A-Z]/.test(maker);
   return isClass
-    ? `Give ${maker} this instead of a Redis client: createLocks({ ${otherOptions}, waitUntil })`
+    ? `Replace ${maker}'s Redis client with createLocks({ ${otherOptions}, waitUntil })`
     : `Add it to the options: ${maker}({ …, waitUntil })`;
 }
 

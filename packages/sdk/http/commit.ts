@@ -22,20 +22,20 @@ function checkCommit(hold: Hold): void {
   // name.
   if (hold.hasSibling)
     throw invalid(
-      "commit() cannot protect a request that is passed to multiple sibling wrapped handlers. Wrap the " +
-        "handler that calls them all, and commit there.",
+      "commit() can't protect a request that's passed to multiple separately wrapped handlers. Wrap the " +
+        "parent handler and call commit() there.",
     );
   // After a crash, the retry reaches this wrapper before any that joined it.
   if (repeatsAfterCutOff(strictestOf(hold.remembers)))
     throw invalid(
-      "commit() forbids rerunning the handler, but the remember option allows a rerun after a crash by returning " +
-        "false for a 500. Remove commit() or remember. If wrappers share a scope, the outer one's option applies.",
+      "commit() prevents reruns, but your remember option returns false for a 500, which allows a rerun after a " +
+        "crash. Remove one or the other. If nested wrappers share a scope, the outer one's remember applies.",
     );
   hold.run.signal.throwIfAborted();
   if (hold.ending === "reusable")
     throw new HoldfastError(
       "lost",
-      "commit() was called after a response released the key, so a retry can run. Don't start the operation.",
+      "commit() was called too late: a response already released the key for retries. Don't start the work.",
     );
 }
 

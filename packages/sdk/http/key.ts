@@ -41,7 +41,7 @@ export function checkOwnKey(key: unknown): string | undefined {
   if (key === undefined || key === null || key === "") return undefined;
   if (typeof key !== "string" && !Number.isSafeInteger(key)) {
     warnOnce(
-      "the option 'key' must return a string or an integer, or undefined if the request has no key.",
+      "the key option must return a string or an integer, or undefined if the request has no key.",
     );
     throw new Problem("key-malformed", "The idempotency key must be a string or an integer.");
   }

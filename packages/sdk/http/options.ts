@@ -145,7 +145,7 @@ export function checkOptions(maker: string, options: IdempotentOptions<never>): 
   if (documentation !== undefined && !isLink(documentation))
     throw invalid("documentation must be a URL, such as https://example.com/api#retries, or a path.");
   if (keepHeaders.some((name) => /^set-cookie2?$/i.test(name)))
-    throw invalid("keepHeaders: cookies are never stored.");
+    throw invalid("keepHeaders can't include Set-Cookie: cookies are never stored.");
   const times = {
     waitMs,
     keepForMs,

@@ -92,7 +92,7 @@ export async function replay(kept: StoredResponse, request: Pick<RequestHead, "h
   if (version !== 1)
     throw new Problem(
       "answer-not-kept",
-      "The request with this key completed, but this version of Holdfast can't read the response, which a newer version stored.",
+      "The request with this key completed, but its response was stored by a newer version of Holdfast and can't be read.",
     );
   if ("notKept" in kept) {
     if (kept.notKept === "interrupted")

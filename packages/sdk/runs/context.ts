@@ -116,7 +116,7 @@ export function contextWith<Commands extends TaskCommands>(
   checkKeepsValues(maker, store);
   // Records would go to the default store, which may not be the database the locks use.
   if (locks !== undefined && !("store" in options))
-    throw invalid(`${maker} needs the store that the locks option uses.`);
+    throw invalid(`${maker} needs the lock client's store: { locks, store }.`);
   const namespace = chooseNamespace(maker, store, given);
   const commands = namespace.bind((name) => createCommands(store, name, locks));
   if (locks !== undefined) return createContext(maker, { commands, locks }, rest);

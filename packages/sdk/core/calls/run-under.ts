@@ -15,7 +15,7 @@ export function parseRelease(context: ClientContext, given: unknown): ReleaseMod
   if (release === "background" && !context.canWorkInBackground())
     throw invalid(
       'release: "background" needs waitUntil on Workers and Lambda, where work stops once the response is sent. ' +
-        `Pass it when you create the client. In a Worker, do so ${WAIT_UNTIL_OF_A_WORKER}.`,
+        `Pass it to the lock client. In a Worker, create the client ${WAIT_UNTIL_OF_A_WORKER}.`,
     );
   return release;
 }

@@ -14,7 +14,7 @@ export interface Doubts {
   readonly stopped: string;
 }
 
-const LEASE_ENDED = "the lease ended before the retry was processed.";
+const LEASE_ENDED = "the write was retried, but the lease had already ended.";
 
 /**
  * Sends writes with the release. Returns the reply if it confirms the writes or reports a script-specific failure.

@@ -56,7 +56,7 @@ function parseCommand(kind: BatchKind, which: string, [given, ...args]: readonly
     );
   if (kind === "read" && !rule.isRead)
     throw invalid(
-      `${which} is ${name}, which writes. Reads may be retried, so return this command from your callback.`,
+      `${which} is ${name}, a write command. Reads may be retried, so return writes from your callback instead.`,
     );
   const named = `${which} (${name})`;
   const words = [name, ...args.map((arg, i) => toWord(arg, i + 1, named))];
@@ -80,7 +80,7 @@ function toWord(arg: unknown, at: number, which: string): string {
   if (typeof arg !== "string") {
     const found = arg === null || typeof arg === "number" ? String(arg) : `of type ${typeof arg}`;
     throw invalid(
-      `argument ${at} of ${which} is ${found}. Pass a string (String, JSON.stringify) or a finite number.`,
+      `argument ${at} of ${which} is ${found}. Pass a finite number or a string (use String or JSON.stringify).`,
     );
   }
   if (/\p{Cs}/u.test(arg))

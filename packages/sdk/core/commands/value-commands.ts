@@ -95,7 +95,7 @@ function decodeRead(reply: Reply): ValueRead {
 function inOtherSlot(key: string, name: string): HoldfastError {
   const error = invalid(
     `key ${JSON.stringify(key)} and lock ${JSON.stringify(name)} are in different cluster slots, so one ` +
-      'script cannot change both. Use the hash tag as the lock name: update("{cart:42}:items", fn, { lock: "cart:42" }).',
+      'script cannot change both. Set lock to the hash tag in the key: update("{cart:42}:items", fn, { lock: "cart:42" }).',
   );
   return withLock(error, [name]) as HoldfastError;
 }

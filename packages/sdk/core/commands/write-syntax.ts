@@ -63,7 +63,7 @@ const KINDS: Readonly<Record<string, readonly [string, (word: string) => boolean
   whole: ["a 64-bit integer. Round it, or use a smaller unit, such as cents", isWhole],
   count: ["a nonnegative integer", (word) => isWhole(word) && Number(word) >= 0],
   positive: [
-    "an integer, 1 or greater. Round computed times up",
+    "an integer, 1 or greater. Round up fractional times",
     (word) => isWhole(word) && Number(word) > 0,
   ],
   counted: ["the number of fields that follow it", (word) => isWhole(word) && Number(word) > 0],

@@ -165,7 +165,7 @@ const MAX_KEY_LENGTH = 512;
 function buildFenceKey(key: unknown): string {
   if (typeof key !== "string" || key.length === 0 || key.length > MAX_KEY_LENGTH)
     throw invalid(`a guarded key must be a string of 1 to ${MAX_KEY_LENGTH} UTF-16 units.`);
-  if (/\}(.*:)?:fence$/s.test(key)) throw invalid("this key stores another key's fencing token.");
+  if (/\}(.*:)?:fence$/s.test(key)) throw invalid("this key is reserved for another key's fencing token.");
   if (/\p{Cs}/u.test(key)) throw invalid("a guarded key must not contain lone surrogates.");
   // Redis Cluster specification, "Hash tags": the text between the first "{" and the next "}", unless it is empty.
   if (/^[^{]*\{[^}]+\}/.test(key)) return `${key}::fence`;

@@ -65,7 +65,7 @@ export async function lockedIfPossible<T>(
   ...args: unknown[]
 ): Promise<T> {
   if (typeof locks?.request !== "function")
-    throw invalid(`lockedIfPossible needs locks, such as createLocks(), as its first argument: ${USAGE}.`);
+    throw invalid(`lockedIfPossible needs a client, such as createLocks(), as its first argument: ${USAGE}.`);
   const fn = args.pop() as Work<T>;
   if (typeof fn !== "function")
     throw invalid(`lockedIfPossible needs a function as its last argument: ${USAGE}.`);

@@ -81,7 +81,7 @@ export async function lockedResponse(
   ...args: unknown[]
 ): Promise<Response> {
   if (typeof locks?.request !== "function")
-    throw invalid(`lockedResponse needs locks, such as createLocks(), as its first argument: ${USAGE}.`);
+    throw invalid(`lockedResponse needs a client, such as createLocks(), as its first argument: ${USAGE}.`);
   const fn = args.pop();
   if (typeof fn !== "function")
     throw invalid(`lockedResponse needs a function as its last argument: ${USAGE}.`);

@@ -127,7 +127,7 @@ function parseTransaction(context: LocksContext, locks: unknown, fn: unknown, gi
   const options = parseOptions(rest, context.defaults, true, ["release"]);
   if (options.attemptId !== undefined || options.within !== undefined)
     throw invalid(
-      "transaction doesn't support attemptId or within: writing ends its lease, so the lease can't be shared.",
+      "transaction doesn't support attemptId or within, because it can't share a lease that it releases on write.",
     );
   if (names.length > 1 && (options.steal || options.onPlace))
     throw invalid("a transaction with multiple locks doesn't support steal or onPlace.");

@@ -122,7 +122,7 @@ function parseUpdate(context: ClientContext, key: string, fn: UpdateFunction, gi
   const options = parseOptions(rest, context.defaults, true, own);
   if (options.attemptId !== undefined || options.within !== undefined)
     throw invalid(
-      "update doesn't support attemptId or within: writing ends its lease, so the lease can't be shared.",
+      "update doesn't support attemptId or within, because it can't share a lease that it releases on write.",
     );
   return { name, ttls: { valueTtlMs, initialValueTtlMs }, release: parseRelease(context, release), options };
 }
@@ -132,7 +132,7 @@ function checkResult(result: unknown): string | null | undefined {
   if (typeof result !== "string")
     throw invalid(
       `the update callback returned a value of type ${typeof result}, so nothing was written. Return a string ` +
-        "(String, JSON.stringify), null to delete the key, or undefined to leave it unchanged.",
+        "(use String or JSON.stringify), null to delete the key, or undefined to leave it unchanged.",
     );
   if (!isWellFormed(result))
     throw invalid(

@@ -48,9 +48,9 @@ function checkCovers(lease: HeldLease, target: Target): void {
   lease.checkHeld();
   if (covers(lease.leaseState.terms, target)) return;
   const { name, kind, weight } = target;
-  const advice = kind === "readwrite" ? "; to write within a read lease, use upgrade()" : "";
+  const advice = kind === "readwrite" ? "; to write, upgrade() the read lease" : "";
   throw invalid(
-    `the within lease on ${JSON.stringify(lease.name)} doesn't cover the ${kind} ${JSON.stringify(name)} with weight ` +
+    `within: the lease on ${JSON.stringify(lease.name)} doesn't cover the ${kind} ${JSON.stringify(name)} with weight ` +
       `${weight}${advice}.`,
   );
 }
@@ -69,7 +69,7 @@ async function checkSameLock(
   if (answer.error !== undefined) throw answer.error;
   if (answer.remainingMs === 0)
     throw invalid(
-      `the within lease isn't valid for lock ${JSON.stringify(name)}: the lease belongs to another namespace or database, ` +
+      `within: the lease isn't valid for lock ${JSON.stringify(name)}. It belongs to another namespace or database, ` +
         "or was taken from its holder.",
     );
 }

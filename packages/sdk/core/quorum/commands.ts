@@ -23,7 +23,7 @@ export function quorumCommands(quorum: Quorum, store: Store, namespace: string, 
       if (kind !== "mutex") return refuse();
       if (acquireMode === "barge-steal")
         throw invalid(
-          "a quorum cannot steal a lock: only a single database can replace the holder in one step.",
+          "a quorum cannot steal a lock, because it can't replace the holder atomically across databases.",
         );
       if (maxWaiters > 0) throw invalid("a quorum has no queue, so it doesn't support maxWaiters.");
       checkTtl(quorum, terms.ttlMs, terms.lockDelayMs);

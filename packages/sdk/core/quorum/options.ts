@@ -110,7 +110,7 @@ export function parseOptions(
 function checkNodes(caller: string, stores: readonly Store[], labels: unknown): QuorumSettings["nodes"] {
   if (!Array.isArray(stores) || stores.length < MIN_NODES || stores.length > MAX_NODES)
     throw invalid(
-      `${caller} needs an array of ${MIN_NODES} to ${MAX_NODES} stores, each for a separate database. Fewer can't tolerate a failure.`,
+      `${caller} needs an array of ${MIN_NODES} to ${MAX_NODES} stores, each for a separate database, to survive a node failure.`,
     );
   const given = labels ?? stores.map((_, i) => `node-${i + 1}`);
   const fits =

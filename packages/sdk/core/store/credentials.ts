@@ -7,7 +7,7 @@ const NOT_ALONE = /^(["'`]|[A-Z_]+_[A-Z]+=)/;
 
 function notAlone(name: "url" | "token", variable: string): HoldfastError {
   return invalid(
-    `restStore: ${name} must be the value alone, without quotes, spaces, or a prefix; check ${variable}.`,
+    `restStore: ${name} must be the value alone, without quotes, spaces, or a variable name; check ${variable}.`,
   );
 }
 

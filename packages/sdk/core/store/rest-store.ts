@@ -67,13 +67,13 @@ export function createRestStore(maker: string, options: RestStoreOptions): Store
   if (fetch !== undefined && typeof fetch !== "function")
     throw invalid("restStore: fetch must be a function.");
   if (env !== undefined && (typeof env !== "object" || env === null))
-    throw invalid(`${maker}: env must be an object of variables, such as a Worker's env.`);
+    throw invalid(`${maker}: env must be an object, such as a Worker's env.`);
   const timing = parseStoreTiming("restStore", rest);
 
   // An explicit but empty option doesn't fall back to the environment, which might specify a different database.
   if (!("url" in options || "token" in options)) return storeOfVariables(maker, env, fetch, timing);
 
-  if (env !== undefined) throw invalid("restStore takes url and token, or env, not both.");
+  if (env !== undefined) throw invalid("restStore: don't combine env with url or token.");
   const given = { url: givenText("url", url), token: givenText("token", token) };
   const href = given.url && checkUrl(given.url, UPSTASH_VARIABLES.url);
   const bearer = checkToken(given.token, UPSTASH_VARIABLES.token);
@@ -195,7 +195,7 @@ function decode(
     );
   if (replies && first && (status === 200 || "error" in first)) return replies;
   if (status === 200)
-    return [{ retry: "network", text: "the response wasn't Redis REST API JSON", isOutage: false }];
+    return [{ retry: "network", text: "the response wasn't a valid Redis REST reply", isOutage: false }];
   throw new HoldfastError(
     "refused",
     `the store returned HTTP ${status}: ${blocked || "check that the URL is a Redis REST endpoint"}.`,

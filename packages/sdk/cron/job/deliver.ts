@@ -78,7 +78,7 @@ async function runOccurrence<T>(context: JobContext, run: ParsedRun, fn: Work<T>
 function warnOfGuess({ task }: ParsedRun): void {
   console.warn(
     `holdfast: the job ${JSON.stringify(task.job)} started at ${task.occurrence}, which doesn't match ` +
-      "its schedule in UTC. In case the scheduler uses another time zone, this counts as a separate run, so a " +
+      "its schedule in UTC. The scheduler may use another time zone, so this is treated as a separate run. A " +
       "duplicate at this time would run too. Set timeZone to the scheduler's zone, even if it's UTC.",
   );
 }

@@ -55,7 +55,7 @@ function limitError({ ms, setting }: TimeLimit, stage: Stage): HoldfastError {
   const advice = {
     connecting: "The handler didn't start, because the database didn't respond. Check that it's reachable",
     waiting: "The handler didn't start, because another run held the lock. Lower waitMs",
-    running: "Speed up the job",
+    running: "Shorten the job",
   }[stage];
   return new HoldfastError(
     stage === "connecting" ? "unavailable" : "timeout",

@@ -27,7 +27,7 @@ export function deriveTime(times: Times, nowMs: number, skewMs?: number): number
       return next;
   }
   if (latest === undefined)
-    throw invalid("schedule has never been due: check its year field and this machine's clock.");
+    throw invalid("schedule has no past run times: check its year field and this machine's clock.");
   return latest;
 }
 

@@ -55,7 +55,7 @@ export async function listMissed(
   const times = timesBetween(schedule, since.getTime() - 1, now - (graceMs ?? 0), MAX_TIMES + 1);
   if (times.length > MAX_TIMES)
     throw invalid(
-      `since is too long ago: more than ${MAX_TIMES} runs were scheduled after it. Pass a later date.`,
+      `the since date is too old: more than ${MAX_TIMES} runs were due after it. Pass a later date.`,
     );
   const history = await readWholeHistory(context, job);
   const dueUntil = now - (graceMs ?? allowedDelayMs(history, schedule));

@@ -27,8 +27,8 @@ async function readAgain(c: Context): Promise<Bytes> {
   } catch (cause) {
     throw new HoldfastError(
       "invalid-argument",
-      "idempotency: the body was already read from c.req.raw, and cannot be read again. Read it with c.req, such as " +
-        "c.req.json(), or from c.req.raw.clone(), or add idempotency earlier.",
+      "idempotency: the body was already consumed from c.req.raw. Use a c.req method such as " +
+        "c.req.json(), read from c.req.raw.clone(), or register this middleware earlier.",
       { cause },
     );
   }

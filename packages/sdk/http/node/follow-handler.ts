@@ -124,7 +124,7 @@ export function followHandler<Given extends object>(
     const said = error ? meaningOf(error) : response;
     const isFreeing = freesKey(said, rules);
     if (mayBeFromTheFront({ status, headers: response.headers }, isFreeing))
-      throw new Error("the response may be from timeout middleware.");
+      throw new Error("the response may be from an upstream timeout.");
     if (!isFreeing) return kept;
     // Stopping delivers the withheld `finish` and `close` events, which the handler may be waiting for.
     recording.stop();

@@ -19,7 +19,7 @@ export async function awaitEnd(
   if (await Promise.race([ended.then(() => false), isLate]))
     console.warn(
       `holdfast: the handler for ${job} ${occurrence} returned without ending its response. If the response never ` +
-        "ends, the run counts as crashed and may be repeated. End it on every code path, such as with res.end().",
+        "ends, the run counts as crashed and may be repeated. Always end the response, e.g., with res.end().",
     );
   await ended;
 }
