@@ -17,7 +17,7 @@ import {
 /** Schema for a client's notification channel: `wake:` plus 22 random base64url characters chosen by the client. */
 export const wakeChannel = z
   .string()
-  .regex(/^wake:[\w-]{22}$/, "must be wake: followed by 22 base64url characters")
+  .regex(/^wake:[\w-]{22}$/, 'must be "wake:" followed by 22 base64url characters')
   .openapi({ example: "wake:2v0Tq8sYc1LzRaP5dXmK3w" });
 
 const inQueue = z
@@ -120,7 +120,7 @@ export const lease = z
     mode,
     expiresAt: moment.describe("When the lease expires, according to the service's clock."),
     remainingMs: duration.describe(
-      "How long you can rely on the lease. On your own clock, count from when you sent the request plus `waitedMs`.",
+      "How long you can rely on the lease, by your own clock, starting `waitedMs` after you sent the request.",
     ),
     waitedMs: duration.describe("How long the service spent on the request."),
     ttlMs,

@@ -20,7 +20,7 @@ export const lockEvent = z
       .string()
       .optional()
       .describe(
-        "The holder's or waiter's name from its request metadata, such as a hostname. For a force release, falls back to who acquired the lock.",
+        "The holder's or waiter's name from its request metadata, such as a hostname. If a force-released holder has no name, this is the actor that acquired the lock.",
       ),
     fence: fence.optional(),
     waitedMs: duration.optional(),
@@ -56,13 +56,13 @@ export const overview = z
       z.object({
         at: moment,
         grants: z.int().min(0),
-        contended: z.int().min(0).describe("Requests that had to wait, whether or not they got the lock."),
+        contended: z.int().min(0).describe("Acquisitions that had to wait, plus waits that timed out."),
         losses: z.int().min(0),
         waitP50Ms: duration.optional(),
         waitP99Ms: duration.optional(),
       }),
     ),
-    complete: z.boolean().describe("False if the history does not go back that far."),
+    complete: z.boolean().describe("False if the history doesn't cover the whole requested period."),
   })
   .openapi("Overview");
 
@@ -73,7 +73,7 @@ const jobInTrouble = z
     job: z.string(),
     state: jobState,
     overdue: z.boolean(),
-    occurrence: z.string().nullable().describe("The latest run's occurrence."),
+    occurrence: z.string().nullable().describe("The occurrence (scheduled time or ID) of the latest run."),
     startedAt: moment.nullable(),
     lastSucceededAt: moment.nullable(),
     error: z.string().nullable(),
@@ -85,12 +85,12 @@ export const stuck = z
     asOf: moment,
     locks: z.object({
       total: z.int().min(0),
-      waiting: z.int().min(0).describe("Total waiters across all locks, excluding disconnected or timed-out ones."),
+      waiting: z.int().min(0).describe("Waiters across all locks, except stale (disconnected or timed-out) ones."),
       uncheckedQueues: z
         .int()
         .min(0)
         .optional()
-        .describe("The number of queues whose counts may still include disconnected or timed-out waiters."),
+        .describe("The number of queues whose counts may still include stale (disconnected or timed-out) waiters."),
       mostWaited: few(lockRow).describe("The longest queues."),
       longestHeld: few(lockRow).describe(
         "A shared lock is ranked by the holder whose lease expires first, which may not be its oldest holder.",

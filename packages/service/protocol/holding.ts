@@ -20,14 +20,14 @@ const woken = {
   waitedMs: waitedMs
     .optional()
     .describe(
-      "Time spent waiting, for the lock history. Send it in the first request after a wake-up grants the lease.",
+      "Your wait time, for the lock history. Send it in the first request after an `inQueue` wake-up grants the lease.",
     ),
 };
 
 /** Identifies a lease so the service doesn't have to look it up. */
 const held = {
   owner: token,
-  attemptId: token.optional().describe("Required if the lease was acquired with one."),
+  attemptId: token.optional().describe("Required if the lease was acquired with an attempt ID."),
 };
 
 export const extendBody = z
@@ -61,7 +61,7 @@ export const convertBody = z
   .strictObject({
     ...held,
     fence: fence.describe(
-      `The lease's fencing token. Send ${MODE_CHECK_FENCE} to only check the mode: you get 409 "lost" unless the lease already has that mode.`,
+      `The lease's fencing token. To check the mode without changing it, send ${MODE_CHECK_FENCE}. The response is then 409 "lost" unless the lease already has the requested mode.`,
     ),
     mode: mode.describe("The new mode."),
   })
@@ -114,7 +114,7 @@ export const countDownBody = z
   .openapi("CountDown", { example: { count: 3 } });
 
 export const countDownAnswer = z
-  .object({ remaining: z.int().min(0).describe("0 if the latch is open.") })
+  .object({ remaining: z.int().min(0).describe("The remaining count. At 0, the latch is open.") })
   .openapi("CountedDown");
 
 export const wakeUpsBody = z
@@ -122,7 +122,7 @@ export const wakeUpsBody = z
     channel: z
       .string()
       .max(3000)
-      .refine(isChannel, "must be wake: followed by 22 base64url characters, or a latch's channel")
+      .refine(isChannel, 'must be "wake:" followed by 22 base64url characters, or a latch channel')
       .openapi({ example: "wake:2v0Tq8sYc1LzRaP5dXmK3w" }),
   })
   .openapi("WakeUps");

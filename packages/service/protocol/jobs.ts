@@ -73,7 +73,7 @@ export const jobHistory = z
     missed: z
       .array(moment)
       .describe(
-        "Up to 100 scheduled times, between and after the listed runs, when the job wasn't triggered. Newest first.",
+        "Scheduled times with no delivery, between or after the listed runs. Up to 100, newest first.",
       ),
     runs: z.array(run).describe("Newest first."),
   })
@@ -112,7 +112,7 @@ export const againBody = z
 
 const state = z
   .enum(["reopened", "succeeded", "running", "unknown"])
-  .describe("`reopened` means the occurrence runs when next triggered. Other values explain why nothing changed.");
+  .describe("`reopened` means the occurrence will run on its next delivery. Other values explain why nothing changed.");
 
 export const againAnswer = z.object({ state }).openapi("RanAgain");
 

@@ -79,7 +79,7 @@ const waiter = z
       .boolean()
       .optional()
       .describe(
-        "True if the waiter's client has disconnected from the database or its wait has timed out.",
+        "True if the waiter is stale: its client disconnected from the database or its wait timed out.",
       ),
   })
   .openapi("Waiter");
@@ -152,14 +152,14 @@ export const lockRow = z
       .min(0)
       .optional()
       .describe(
-        "How many of the first 100 waiters have disconnected or timed out. Only set in sorted lists, for the 50 longest queues and up to 500 more with waits over a minute. Omitted if unknown.",
+        "How many of the first 100 waiters are stale (disconnected or timed out). Only set in sorted lists, for the 50 longest queues and up to 500 more with waits over a minute. Omitted if unknown.",
       ),
     lastFence: z.int().min(0),
     holder: z.object(holding).optional().describe("The first holder."),
     waitingSince: moment
       .optional()
       .describe(
-        "When the first active waiter started waiting. Only set in sorted lists, and omitted if no waiter is active.",
+        "When the first non-stale waiter joined the queue. Only set in sorted lists, and omitted if there is none.",
       ),
   })
   .openapi("LockRow");

@@ -20,7 +20,7 @@ const attempt = {
     .int()
     .min(0)
     .describe(
-      "The fencing token for your lease on the task's lock. Without a lease, send 0 to only find out why the task can't start.",
+      "The fencing token for your lease on the task's lock. If you have no lease, send 0. The response then only explains why the task can't start.",
     ),
   round: z.int().min(1).describe("The attempt number under this lease, starting at 1."),
   lockAtMostForMs: within(LIMITS.lockAtMostForMs),
@@ -96,7 +96,7 @@ export const finishBody = z
     ...attempt,
     keepForMs: z
       .union([z.literal(0), attempt.keepForMs])
-      .describe("Can be 0 only for a successful `once` call, whose result then goes to waiting calls but isn't kept."),
+      .describe("0 shares the result with waiting calls without keeping it. Only a successful `once` call can use 0."),
     state: z.enum(["succeeded", "failed", "abandoned", "withdrawn"]),
     result,
     resultTypes,
@@ -144,7 +144,7 @@ export const forgetKeyAnswer = z
     state: z
       .enum(["forgotten", "free", "running", "changed"])
       .describe(
-        "`forgotten`: the next call runs again. Otherwise nothing changed, because the key is free, is running, or has run again since the attempt identified by `fence`.",
+        "`forgotten` means the key was cleared, so the next call will run. Other values mean nothing changed: the key is already free (`free`), its call is in progress (`running`), or it has run again since the attempt identified by `fence` (`changed`).",
       ),
   })
   .openapi("OnceKeyForgotten");

@@ -61,7 +61,7 @@ export const jobRoutes = {
   }),
   runAgain: route("post", "/v1/jobs/{job}/again", "runJobAgain", "Run an occurrence again", {
     description:
-      "Resets the occurrence's attempts so that it runs the next time it's triggered. This service doesn't trigger it: use your scheduler or `holdfast run --occurrence`.",
+      "Resets the occurrence's attempts so that it runs on its next delivery. This service doesn't start the run. To start it, use your scheduler or `holdfast run --occurrence`.",
     ...needs("locks:admin", "Jobs"),
     request: { params: jobs.jobPath, body: body(jobs.againBody) },
     responses: { 200: json(jobs.againAnswer, "The occurrence's state.") },

@@ -48,7 +48,7 @@ export const operationRoutes = {
   watch: route("post", "/v1/watch", "watchLocks", "Stream the holders and waiters of specific locks", {
     description:
       "Sends a `state` event containing a LockState for each lock, then an `open` event, then a `state` event for each change. " +
-      "If you pass `channel` and the stream will also carry its wake-ups (as in POST /v1/wake-ups), the `open` event's data is the channel name. The stream closes within ten minutes.",
+      "If you pass `channel`, check the `open` event's data. If it's the channel name, the stream also carries that channel's wake-ups, as in POST /v1/wake-ups. The stream closes within ten minutes.",
     ...needs("locks:read", "Streams"),
     request: { body: body(watching.watchBody) },
     responses: { 200: stream("Server-sent events.") },

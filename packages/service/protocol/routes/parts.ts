@@ -132,7 +132,7 @@ export const problem = z
     reason: z
       .enum(["expired", "taken", "max-hold", ...REFUSAL_REASONS])
       .optional()
-      .describe("Set for `lost` and, if applicable, `refused`. `quota` means the database plan's limit was exceeded."),
+      .describe("The cause of a `lost` error or some `refused` errors. `quota` means the database hit its plan limit."),
     fence: z.int().optional().describe("The lease's fencing token, if known. Only set for `lost`."),
   })
   .openapi("Problem") satisfies z.ZodType<ProblemBody>;

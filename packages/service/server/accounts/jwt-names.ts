@@ -34,7 +34,7 @@ function readPrefixes(claimed: unknown, max: readonly string[] | undefined): rea
   if (counting.size === 0)
     throw new Problem(
       "forbidden",
-      "The token's issuer is not allowed to grant any of the prefixes in its holdfast_prefixes claim.",
+      "The token's issuer is not allowed to grant any of the prefixes in the holdfast_prefixes claim.",
     );
   return [...counting];
 }

@@ -202,6 +202,6 @@ function readScopes(issuer: CheckedIssuer, { scopes, scope }: JWTPayload): reado
   const carried = Array.isArray(scopes) ? scopes : typeof scope === "string" ? scope.split(" ") : [];
   const counting = issuer.scopes.filter((allowed) => carried.includes(allowed));
   if (counting.length === 0)
-    throw new Problem("forbidden", "The token has no scope that this service accepts, such as locks:acquire.");
+    throw new Problem("forbidden", "The token needs a scope that this service accepts, such as locks:acquire.");
   return counting;
 }

@@ -116,5 +116,5 @@ export async function answerUnknown(c: ServiceContext): Promise<Response> {
 }
 
 export function refuseUnknown(): never {
-  throw new Problem("not-found", "GET /openapi.json lists all routes.");
+  throw new Problem("not-found", "No route matches this path. GET /openapi.json lists all routes.");
 }

@@ -35,7 +35,7 @@ export function findField(fields: readonly string[], name: string): string | und
 export function newerFormat(what: string): Problem {
   return new Problem(
     "newer-format",
-    `A newer version of Holdfast stored ${what}. Retry the request, and upgrade this service.`,
+    `Cannot read ${what} because a newer version of Holdfast wrote it. Retry the request, and upgrade this service.`,
   );
 }
 

@@ -11,8 +11,8 @@ import { maySeeJob } from "./stuck.ts";
 
 const HELP = {
   holdfast_locks_held: "Locks that are currently held.",
-  holdfast_locks_waiting: "Callers waiting for locks, excluding disconnected or timed-out waiters.",
-  holdfast_locks_unchecked_queues: "Queues whose counts may still include disconnected or timed-out waiters.",
+  holdfast_locks_waiting: "Callers waiting for locks, excluding stale (disconnected or timed-out) waiters.",
+  holdfast_locks_unchecked_queues: "Queues whose counts may include stale (disconnected or timed-out) waiters.",
   holdfast_lock_longest_hold_seconds: "Longest time any current lock has been held, excluding leader elections.",
   holdfast_lock_longest_wait_seconds:
     "Longest current wait at the front of a lock's queue, excluding leader elections.",

@@ -36,7 +36,7 @@ export function BreakDialog({ session, lock, holder, onClose, onBroken }: Props)
   };
   return (
     <FormDialog
-      title={holder === undefined ? "Force release this lock?" : "Release this holder's lease?"}
+      title={holder === undefined ? "Force-release this lock?" : "Force-release this holder's lease?"}
       verb={holder === undefined ? "Force release" : "Release lease"}
       danger
       disabled={left.length === 0}

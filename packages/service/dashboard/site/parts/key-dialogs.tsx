@@ -8,7 +8,7 @@ const SCOPES: readonly (readonly [Scope, string])[] = [
   ["locks:acquire", "acquire and release locks"],
   ["locks:read", "read locks and stored results"],
   ["locks:take-over", "take over a lock from its holder"],
-  ["locks:admin", "force release locks, manage keys"],
+  ["locks:admin", "force-release locks, manage keys"],
 ];
 const DAY_MS = 86_400_000;
 
@@ -33,7 +33,7 @@ export function CreateKeyDialog({ session, onClose, onMade }: CreateProps) {
         <input name="label" required maxLength={100} placeholder="checkout, production" autocomplete="off" />
       </label>
       <fieldset>
-        <legend>Permissions</legend>
+        <legend>Scopes</legend>
         {SCOPES.map(([scope, about]) => (
           <label class="check" key={scope}>
             <input
@@ -55,9 +55,9 @@ export function CreateKeyDialog({ session, onClose, onMade }: CreateProps) {
         <textarea name="prefixes" rows={2} spellcheck={false} />
       </label>
       <p class="muted small">
-        A key with <code>locks:read</code> and no prefixes can read every stored once result. Those results
-        are under <code>once:</code>, so prefixes such as <code>document:</code> and <code>cron:</code> block
-        access to them.
+        A key with <code>locks:read</code> and no prefixes can read every result stored by once(). Result names
+        start with <code>once:</code>, so limiting the key to <code>document:</code> and <code>cron:</code>,
+        for example, blocks access to them.
       </p>
       <div class="fields">
         <label>

@@ -86,7 +86,7 @@ export function RunAgainDialog({ session, runs: given, onClose }: Props) {
       </ul>
       {force && !isDone && <p>This occurrence already succeeded, so the job will run a second time.</p>}
       {!isDone && (
-        <p>This resets the attempt count so the occurrence's next delivery runs. It doesn't start a run.</p>
+        <p>This doesn't start a run. It resets the attempt count so the job can run on its next delivery.</p>
       )}
       {listWays([...left.value]).map((way) => (
         <RunNow way={way} key={way.advice} />

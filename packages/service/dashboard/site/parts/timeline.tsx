@@ -63,7 +63,7 @@ export function Timeline({ events, inspection }: Props) {
           ["held", ["square", "accent"]],
           ["held (shared)", ["square", "second"]],
           ["expired", ENDINGS.expired],
-          ["lost or force released", ENDINGS.lost],
+          ["lost or force-released", ENDINGS.lost],
           ["gave up", ENDINGS.withdrawn],
         ]}
       />

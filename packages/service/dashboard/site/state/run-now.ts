@@ -14,7 +14,7 @@ type Recorded = Pick<Run, "job" | "occurrence" | "host" | "metadata">;
 export function listWays(runs: readonly Recorded[]): Way[] {
   const ways = [
     {
-      advice: "To run the job now, fill in its command, database, and namespace, then run:",
+      advice: "To run the job now, add its command, database, and namespace to this line and run it:",
       lines: [...new Set(runs.filter(isCommand).map(commandOf))],
     },
     {

@@ -109,7 +109,7 @@ export function LockView({ session, name }: { session: Session; name: string }) 
             {lock.nodes !== undefined && <NodeVotes nodes={lock.nodes} />}
             <EventList events={events} error={history.error.value} />
             <p class="muted small">
-              While this tab is active, refreshes after each event on this lock, and otherwise every 5 s.
+              Refreshes every 5 s and after each event on this lock while this tab is active.
             </p>
           </>
         )}

@@ -98,8 +98,8 @@ export function LocksView({ session }: { session: Session }) {
           </p>
           <Pager pages={pages} cursor={data.cursor} />
           <p class="muted small">
-            While this tab is active, refreshes after events on these locks (at most every 2 s), and otherwise
-            every 10 s.
+            Refreshes every 10 s while this tab is active. Events on these locks trigger a refresh sooner, at
+            most every 2 s.
           </p>
         </footer>
       )}

@@ -98,7 +98,7 @@ function Found({ session, keys, children }: { session: Session; keys: readonly s
   if (!keys.some((key) => mayReadKey(session, key)))
     return (
       <Empty title="Your API key doesn't have permission to view this.">
-        One of your API key's prefixes must match "once:" followed by the key you're looking up.
+        Your API key needs a prefix that covers this once key's full name, which starts with "once:".
       </Empty>
     );
   return (

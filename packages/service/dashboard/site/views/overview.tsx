@@ -58,7 +58,7 @@ interface PlotProps {
 const PLOTS: readonly PlotProps[] = [
   {
     title: "Acquisitions per minute",
-    about: "Contended counts acquisitions that had to wait, plus waits that timed out.",
+    about: "Contended: acquisitions that had to wait, plus waits that timed out.",
     lines: [
       ["Acquisitions", "accent", ({ grants }) => grants],
       ["Contended", "second", ({ contended }) => contended],
@@ -105,7 +105,7 @@ function Plots({ data }: { data: OverviewBody }) {
       </dl>
       {!data.complete && (
         <p class="notice" data-tone="warn">
-          The history does not go back that far, so the oldest minutes are missing.
+          The history doesn't cover this whole time range, so the earliest data is missing.
         </p>
       )}
       <div class="plots">

@@ -45,7 +45,7 @@ export function SignInView() {
         </button>
         <p class="muted small">
           A key with <code>locks:read</code> can read locks, and one with <code>locks:admin</code> can also
-          force release locks and manage keys. Your key is stored only in this tab, until you sign out or
+          force-release locks and manage keys. Your key is stored only in this tab, until you sign out or
           close the tab.
         </p>
         <p class="small">
