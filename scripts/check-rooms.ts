@@ -15,15 +15,15 @@ const rooms = Object.keys(HOUSE);
 const problems = [
   ...files.flatMap((file) => findWrongImports(file, readFileSync(new URL(file, PACKAGES), "utf8"))),
   ...PLACES.filter((place) => !inhabited.has(place)).map(
-    ({ path }) => `${path} has a floor, but no source file.`,
+    ({ path }) => `${path} is listed as a layer but has no source files.`,
   ),
   ...Object.entries(HOUSE).flatMap(([room, { uses }], i) =>
     uses
       .filter((used) => !rooms.slice(0, i).includes(used in HOUSE ? used : (placeOf(used)?.room ?? "")))
-      .map((used) => `${room} uses ${used}, which does not stand before it.`),
+      .map((used) => `${room} uses ${used}, which must be listed before it.`),
   ),
 ];
 if (problems.length > 0) {
-  console.error(`${problems.join("\n")}\nThe rooms and their floors are in scripts/rooms/house.ts.`);
+  console.error(`${problems.join("\n")}\nModules and their layers are defined in scripts/rooms/house.ts.`);
   process.exitCode = 1;
 }

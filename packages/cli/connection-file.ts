@@ -34,7 +34,7 @@ export function readConnectionFile(file: string): Record<string, string> {
     if (name !== undefined && !isUnderstood(line, name, variables))
       throw new Failure(
         EXIT.config,
-        `--connection: line ${i + 1} of ${JSON.stringify(file)} is invalid. Write it as ${name}=… on a line of its own, and close all quotes.`,
+        `--connection: line ${i + 1} of ${JSON.stringify(file)} is invalid. Write it as ${name}=… on its own line, and close all quotes.`,
       );
   }
   return variables;

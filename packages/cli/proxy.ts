@@ -21,7 +21,7 @@ export function useProxy(env: Readonly<NodeJS.ProcessEnv>, direct = false): void
   const { setGlobalProxyFromEnv } = http as Partial<typeof http>;
   if (!setGlobalProxyFromEnv) {
     if (env.NODE_USE_ENV_PROXY !== "1")
-      hint = ` ${name} is set, but Node ${process.versions.node} ignores it. Use Node 24.14 or newer, or set NODE_USE_ENV_PROXY=1 on Node 22.21 or 24.5.`;
+      hint = ` ${name} is set, but Node ${process.versions.node} ignores it. Use Node 24.14 or newer, or set NODE_USE_ENV_PROXY=1 on Node 22.21+ or 24.5+.`;
     return;
   }
   const [httpsProxy, httpProxy] = [env.https_proxy || env.HTTPS_PROXY, env.http_proxy || env.HTTP_PROXY].map(

@@ -30,7 +30,7 @@ export function placeOf(file: string): Place | undefined {
 /** Returns a message for each import that violates `HOUSE`. */
 export function findWrongImports(file: string, code: string): string[] {
   const place = placeOf(file);
-  if (!place) return [`${file}: give the folder ${posix.dirname(file)} a floor.`];
+  if (!place) return [`${file}: assign the folder ${posix.dirname(file)} to a layer.`];
   return findImports(file, code).flatMap((request) => {
     const problem = findProblem(file, place, request);
     return problem ? `${file} imports "${request}": ${problem}.` : [];
@@ -39,14 +39,14 @@ export function findWrongImports(file: string, code: string): string[] {
 
 function findProblem(file: string, from: Place, request: string): string | undefined {
   if (/^holdfast(?:\/|$)/.test(request))
-    return "write a relative path, or the name of a package of the workspace";
+    return "use a relative path or a workspace package name";
   if (!request.startsWith(".") || DATA.test(request)) return undefined;
-  if (!/\.tsx?$/.test(request)) return "name the source file, with .ts or .tsx";
+  if (!/\.tsx?$/.test(request)) return "include the source file's .ts or .tsx extension";
   const source = posix.join(posix.dirname(file), request);
   const to = placeOf(source);
-  if (!to || FOR_TESTS.test(source)) return "that is no source file of the house";
+  if (!to || FOR_TESTS.test(source)) return "that file is test-only or isn't in any layer";
   if (to.room === from.room)
-    return to === from || to.floor < from.floor ? undefined : `${to.path} is not below ${from.path}`;
+    return to === from || to.floor < from.floor ? undefined : `${to.path} is not in a lower layer than ${from.path}`;
   const { uses = [] } = HOUSE[from.room] ?? {};
-  return uses.includes(to.room) || uses.includes(source) ? undefined : `${from.room} does not use ${to.room}`;
+  return uses.includes(to.room) || uses.includes(source) ? undefined : `${from.room} can't use ${to.room}`;
 }

@@ -54,11 +54,11 @@ export function resultTable(result: Result): string {
       split(ratio(requests - sdkRequests, http), ratio(sdkRequests, sdk)),
     ),
     row(
-      "  per SDK client",
+      "  SDK, later turns",
       sdkRequestsByTurn.later.toFixed(1),
       `${sdkRequestsByTurn.first.toFixed(1)} for the first wait, including its stream`,
     ),
-    row("commands billed", ratio(billedCommands, grants), "per grant at Upstash, including history"),
+    row("commands billed", ratio(billedCommands, grants), "per grant on Upstash, including history"),
     row("median hand-over", ms(median(handOvers)), "from one holder's release to the next holder"),
     row("median wait", medianWait(grants), split(medianWait(http), medianWait(sdk))),
   ].join("\n");
@@ -139,7 +139,7 @@ await ours.request("invoice:42", async (lease) => {
   console.log("theirs meanwhile:", await theirs.tryAcquire("invoice:42"));
 });
 const fence = await theirs.request("invoice:42", (lease) => lease.fence);
-console.log("theirs afterwards, with fence", fence);
+console.log("theirs afterward, with fence", fence);
 END`;
 }
 

@@ -98,7 +98,7 @@ export async function takenPorts(options: StartOptions): Promise<string | undefi
     if (port !== standard) flags.push(`--${flag} ${port}`);
   }
   if (lines.length === 0) return undefined;
-  return `${lines.join("\n")}\nIs npm start running already? To use other ports:\n\n  npm start -- ${flags.join(" ")}\n`;
+  return `${lines.join("\n")}\nIs npm start already running? To use other ports:\n\n  npm start -- ${flags.join(" ")}\n`;
 }
 
 function whyNot(port: number): Promise<string | undefined> {

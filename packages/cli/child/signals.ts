@@ -13,7 +13,7 @@ export class Signalled extends Error {
   readonly exitCode: number;
 
   constructor(signal: NodeJS.Signals) {
-    super(`ended by ${signal}`);
+    super(`terminated by ${signal}`);
     this.signal = signal;
     this.exitCode = exitCodeOfSignal(signal);
   }

@@ -14,7 +14,7 @@ export async function readCaller(): Promise<string> {
   const caller = process.stdin.isTTY ? await askUnseen() : (await text(process.stdin)).replace(/\r?\n$/, "");
   if (caller === "")
     throw usage(
-      "No caller on stdin. Pipe in the request's full Authorization header, or your scope function's result.",
+      "stdin is empty. To identify the caller, pipe in the full Authorization header or your scope function's result.",
     );
   return caller;
 }

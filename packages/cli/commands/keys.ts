@@ -52,7 +52,7 @@ export function keysCommand(parent: Command): void {
     .addOption(time("--expires-in <duration>", "expiresInMs", "time until the key expires (default: never)"))
     .action(create);
   subcommand("list", "list API keys (secrets aren't shown)").action(list);
-  subcommand("revoke", "revoke an API key").argument("<id>", "key ID, from keys list").action(revoke);
+  subcommand("revoke", "revoke an API key").argument("<id>", "key ID (see keys list)").action(revoke);
 }
 
 async function create(options: CreateOptions): Promise<void> {

@@ -113,7 +113,7 @@ function explained(error: unknown, { host, port }: { host: string; port: number 
   if (code === "EADDRINUSE")
     return new Failure(EXIT.unavailable, `port ${port} is in use; choose another one with --port`);
   if (code === "EACCES")
-    return new Failure(EXIT.unavailable, `port ${port} requires privileges; choose another with --port`);
+    return new Failure(EXIT.unavailable, `port ${port} requires elevated privileges; change it with --port`);
   if (code === "EADDRNOTAVAIL" || code === "ENOTFOUND")
     return new Failure(EXIT.usage, `--host: ${host} is not an address of this machine`);
   return error;

@@ -18,7 +18,7 @@ export interface ShowOptions extends ConnectOptions {
 }
 
 const LS_EXAMPLES = `
-Locks that were held in the last minute are also listed, as free, unless you use --watch through a lock service.
+Free locks that were held in the last minute are also listed, unless you use --watch through a lock service.
 A once key is listed only while its call is running.
 
 Examples:

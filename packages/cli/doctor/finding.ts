@@ -75,10 +75,10 @@ export function deniesKeys(error: string): boolean {
 /** Suggests the missing permission, if the error identifies it. */
 function missingRight(error: string, namespace: string): string | undefined {
   const [, command] = /the '([\w|]+)' command/.exec(error) ?? [];
-  if (command) return `Grant the Redis user +${command}.`;
-  if (deniesKeys(error)) return `Grant the Redis user "~${namespace}:*", or choose another --namespace.`;
+  if (command) return `Add +${command} to the Redis user's ACL.`;
+  if (deniesKeys(error)) return `Add "~${namespace}:*" to the Redis user's ACL, or choose another --namespace.`;
   if (/\bchannels?\b/.test(error))
-    return `Grant the Redis user "&${namespace}:*". In Redis 7, new users have no channel access.`;
+    return `Add "&${namespace}:*" to the Redis user's ACL. In Redis 7, new users have no channel access.`;
   return undefined;
 }
 

@@ -30,7 +30,7 @@ export function reportText({ versions, database, tookMs, keysLeft, checks, ok }:
   const failed = errors.map(({ check }) => check).join(", ");
   const worth = checks.filter(({ severity }) => severity === "warning").map(({ check }) => check);
   return [
-    `holdfast ${versions.holdfast}, Node ${versions.node}; connected over ${database.over} to a database on ${database.host}; took ${(tookMs / 1000).toFixed(1)} s`,
+    `holdfast ${versions.holdfast}, Node ${versions.node}; ${database.over} database on ${database.host}; took ${(tookMs / 1000).toFixed(1)} s`,
     "",
     table(["CHECK", "RESULT", "FOUND", "WHAT TO DO"], rows, WIDTHS),
     "",

@@ -42,7 +42,7 @@ function describeOutcome(outcome: Outcome<void>): string {
     case "ran":
       return `${which}: succeeded after ${span(outcome.durationMs)}, attempt ${outcome.attempt}.`;
     case "waited":
-      return `${which}: succeeded elsewhere in the meantime.`;
+      return `${which}: succeeded in another process while this one waited.`;
     case "skipped":
       return `${which}: skipped: ${describeSkip(outcome)}.`;
     default:

@@ -44,7 +44,7 @@ const command = new Command("holdfast-gateway")
   )
   .option(
     "--declared-keys-only",
-    'with --strict-key-locking or "allow-key-locking", scripts can use only declared keys (the default)',
+    'limits scripts to declared keys when --strict-key-locking or "allow-key-locking" applies (the default)',
   )
   .option("--no-declared-keys-only", "also lets scripts use keys with the same hash tag as a declared key")
   .showHelpAfterError("Try --help.")

@@ -63,7 +63,7 @@ export const commands: Check = {
     const answer = await evaluate(context, SCRIPT, keys);
     const errors =
       "error" in answer ? [answer.error] : (readResult(answer) as string[]).map(context.database.clean);
-    if (errors.length === 0) return success(`all ${COMMANDS.length} lock commands work on ${namespace}:*`);
+    if (errors.length === 0) return success(`all ${COMMANDS.length} required commands work on ${namespace}:*`);
 
     const keysDenied = errors.some(deniesKeys);
     const statuses = new Set<Status>(errors.map(classifyRefusal));
@@ -79,8 +79,8 @@ export const commands: Check = {
           : summary(names, errors),
       ...(status === "not-allowed" && {
         cure: keysDenied
-          ? `Grant the Redis user "~${namespace}:*", or choose another --namespace.`
-          : `Grant the Redis user ${names.map((name) => `+${name.toLowerCase()}`).join(" ") || "+eval"}.`,
+          ? `Add "~${namespace}:*" to the Redis user's ACL, or choose another --namespace.`
+          : `Add ${names.map((name) => `+${name.toLowerCase()}`).join(" ") || "+eval"} to the Redis user's ACL.`,
       }),
       ...(status === "not-supported" && { cure: "Use Redis 6.2 or newer, or Valkey." }),
       data: { failed: names },
@@ -93,7 +93,7 @@ function summary(names: readonly string[], errors: readonly string[]): string {
   return names.length > 1 ? `${names.join(", ")}: ${first.slice(first.indexOf(" ") + 1)}` : first;
 }
 
-const RIGHTS = "Grant the Redis user +eval and +evalsha, or use a full-access token. Read-only tokens can't lock.";
+const RIGHTS = "Add +eval and +evalsha to the user's ACL, or use a full-access token. Read-only tokens can't lock.";
 /** A digest that matches no script. */
 const NOBODYS = "0".repeat(40);
 
@@ -156,7 +156,7 @@ export const keyLocking: Check = {
       found: "the server does not support allow-key-locking, so scripts are sent without it",
       cure:
         host === "Upstash"
-          ? "Please report this. Without the flag, each lock briefly blocks the whole Upstash database."
+          ? "Please report this. Without this flag, each lock briefly blocks the whole Upstash database."
           : "Nothing to do: only Upstash needs this flag.",
     };
   },
@@ -170,9 +170,9 @@ export const listing: Check = {
     const pattern = context.key("list");
     const answer = await context.database.ask(["SCAN", "0", "MATCH", pattern, "COUNT", "1"]);
     if (!("error" in answer)) return success("locks can be listed");
-    const cure = "Locks cannot be listed, but otherwise work.";
+    const cure = "Locking works, but locks cannot be listed.";
     return refused(context.namespace, "warning", answer.error, {
-      "not-allowed": "Grant the Redis user +scan to list locks. Locking works without it.",
+      "not-allowed": "To list locks, add +scan to the Redis user's ACL. Locking works without it.",
       "not-supported": cure,
       unknown: cure,
     });

@@ -72,13 +72,13 @@ async function findFault(
     return problem(
       "error",
       `RESTORE accepts the dump of ${what}, but restores it incorrectly`,
-      "Use Redis 6.2 or newer, or Valkey, or deny RESTORE to the user. Locks work without it, but not if it's faulty.",
+      "Use Redis 6.2+ or Valkey, or deny RESTORE in the user's ACL. Locks work without RESTORE, but not a faulty one.",
     );
   return refused(
     context.namespace,
     "warning",
     outcome,
-    { "not-allowed": "Grant the Redis user +restore." },
+    { "not-allowed": "Add +restore to the Redis user's ACL." },
     "Locks work without RESTORE, but an interrupted script may leave a key that never expires.",
   );
 }

@@ -34,7 +34,7 @@ function judge(context: Context, written: Answer | undefined, waited: Answer | u
   if (written && "error" in written) return refused(context.namespace, "warning", written.error);
   if (!waited || "error" in waited)
     return refused(context.namespace, "none", waited?.error ?? "no response to WAIT", {
-      "not-allowed": "Grant the Redis user +wait if you want to use the acks option.",
+      "not-allowed": "To use the acks option, add +wait to the Redis user's ACL.",
       "not-supported": "Do not use the acks option.",
     });
   const count = Number(waited.result);

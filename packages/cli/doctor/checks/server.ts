@@ -42,7 +42,7 @@ export const connection: Check = {
       ...(server && { server }),
     });
     if (roundTripMs <= NEAR_MS) return finding;
-    const cure = `Each lock takes two requests: ${Math.round(2 * roundTripMs)} ms from here. Choose a database in the region where your code runs.`;
+    const cure = `Each lock needs two requests, which take ${Math.round(2 * roundTripMs)} ms from this machine. Choose a database in the region where your code runs.`;
     return { ...finding, cure };
   },
 };
@@ -71,7 +71,7 @@ export const clock: Check = {
       const received = Date.now();
       if ("error" in answer)
         return refused(context.namespace, "error", answer.error, {
-          "not-allowed": "Grant the Redis user +time.",
+          "not-allowed": "Add +time to the Redis user's ACL.",
           "not-supported": "Use a server that supports the TIME command. Leases require it.",
         });
       const [seconds, micros] = (answer.result as unknown[]).map(Number);
@@ -90,7 +90,7 @@ export const clock: Check = {
     return problem(
       "warning",
       `${(apart / 1000).toFixed(1)} s ${aheadMs > 0 ? "ahead of" : "behind"} this machine's clock`,
-      "Sync the incorrect clock (NTP). Locks aren't affected, but a job may be matched to the wrong scheduled time.",
+      "Sync the clocks with NTP. Locks aren't affected, but a job may be matched to the wrong scheduled time.",
       data,
     );
   },

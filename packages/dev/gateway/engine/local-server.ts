@@ -33,7 +33,7 @@ export const startLocalServer = async (program?: string): Promise<LocalServer> =
   if (program === WASM) return startWasmServer();
   const path = redisServerPath(program);
   const problem =
-    path === null ? "There is no redis-server or valkey-server on the PATH" : await unusable(path);
+    path === null ? "No redis-server or valkey-server was found on the PATH" : await unusable(path);
   if (path !== null && problem === undefined)
     return Object.assign(await startRedisServer({ path }), { name: path });
   if (program ?? process.env.HOLDFAST_REDIS_SERVER) throw new Error(problem);

@@ -5,7 +5,7 @@ import { type ContractClients, killable } from "./clients.ts";
 export function mutexContract({ locks, name, store }: ContractClients): void {
   const two = async () => ({ ours: await locks(), theirs: await locks(), lock: name() });
 
-  it("P1 one holder at a time: others get null or a timeout, which does not change its lease", async () => {
+  it("P1 only one holder at a time: others get null or time out without affecting its lease", async () => {
     const { ours, theirs, lock } = await two();
     const lease = await ours.acquire(lock, { ttlMs: 20_000 });
     expect(await theirs.tryAcquire(lock, { ttlMs: 1000 })).toBeNull();
@@ -17,7 +17,7 @@ export function mutexContract({ locks, name, store }: ContractClients): void {
     expect(await theirs.tryAcquire(lock)).not.toBeNull();
   });
 
-  it("P1 clients that increment a counter under the lock lose no update", async () => {
+  it("P1 clients that increment a counter under the lock never lose an update", async () => {
     const lock = name();
     let count = 0;
     let inside = 0;
@@ -54,7 +54,7 @@ export function mutexContract({ locks, name, store }: ContractClients): void {
     expect(fences.every(Number.isSafeInteger)).toBe(true);
   });
 
-  it("P5 a holder notices the loss of its lease even if the server stops answering", async () => {
+  it("P5 a holder notices the loss of its lease even if the server stops responding", async () => {
     const { store: cut, die } = killable(await store());
     const lease = await (await locks({ store: cut })).acquire(name(), { ttlMs: 600, renew: true });
     await die();

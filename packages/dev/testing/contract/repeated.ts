@@ -24,7 +24,7 @@ const acquires: Record<string, Acquire> = {
 };
 
 export function repeatedContract({ enqueue, locks, name, store }: ContractClients): void {
-  it.each(Object.keys(acquires))("P3 a %s: duplicated requests have the effect of one", async (kind) => {
+  it.each(Object.keys(acquires))("P3 a %s: duplicate requests only take effect once", async (kind) => {
     const acquire = acquires[kind] as Acquire;
     const [mine, watch] = [await locks({ store: repeating(await store()) }), await locks()];
     const lock = name();
@@ -72,7 +72,7 @@ const TEXTS = [
 ];
 
 export function repliesContract({ store, name }: ContractClients): void {
-  it("passes and returns texts unchanged", async () => {
+  it("passes and returns strings unchanged", async () => {
     const { run } = await store();
     const tag = `{${name()}}`;
     const keys = TEXTS.map((text) => `${tag}-${text.slice(0, 20)}`);

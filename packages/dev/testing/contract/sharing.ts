@@ -5,7 +5,7 @@ import type { ContractClients } from "./clients.ts";
 export function readWriteContract({ enqueue, locks, name }: ContractClients): void {
   const of = async (lock: string) => (await locks()).readWrite(lock);
 
-  it("readers share the lock, a writer has it alone", async () => {
+  it("readers share the lock, and a writer holds it exclusively", async () => {
     const [a, b, c] = await twice(name(), of);
     const readers = [await a.read.acquire(), await b.read.acquire()];
     expect(await c.write.tryAcquire()).toBeNull();
@@ -126,7 +126,7 @@ export function semaphoreContract({ enqueue, locks, name }: ContractClients): vo
     expect(((await light) as Lease).fence).toBeGreaterThan(first.fence);
   });
 
-  it("each caller's own permits count; a resize to fewer permits applies to all", async () => {
+  it("each caller's own permit limit applies; resizing to fewer permits affects all callers", async () => {
     const lock = name();
     const [two, three] = [await of(lock, 2), await of(lock, 3)];
     const leases = [await two.acquire(), await two.acquire()];

@@ -21,7 +21,7 @@ export function locksContract(clients: ContractClients): void {
   describe("waiting", () => waitingContract(clients));
   describe("read/write locks", () => readWriteContract(clients));
   describe("semaphores", () => semaphoreContract(clients));
-  describe("sets of names", () => severalContract(clients));
+  describe("multiple locks", () => severalContract(clients));
   describe("duplicated requests", () => repeatedContract(clients));
 }
 
@@ -81,7 +81,7 @@ function runContract({ store, name }: ContractClients): void {
     expect(Math.max(...(counts as number[]))).toBe(60);
   });
 
-  it("a key of another data type causes kind-mismatch, any other script error refused", async () => {
+  it("a key of the wrong type fails with kind-mismatch, and other script errors fail with refused", async () => {
     const { run } = await store();
     const key = name();
     await run(

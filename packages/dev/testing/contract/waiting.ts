@@ -18,7 +18,7 @@ function tests(
 ): void {
   const grantedAt = (lease: Lease) => lease.fence / 1000;
 
-  it("P6 first come, first served, also for tryAcquire", async () => {
+  it("P6 locks are granted in FIFO order, even with tryAcquire", async () => {
     const lock = name();
     const holder = await (await locks()).acquire(lock);
     const served: number[] = [];
@@ -121,7 +121,7 @@ export function wakeUpContract({ store, name }: ContractClients): void {
     stop.abort();
   });
 
-  it("a subscription ends with its signal, on the server too, and does not begin after it", async ({
+  it("aborting a signal ends its subscription, on the server too, and prevents new ones", async ({
     skip,
   }) => {
     const [speaker, listener] = [await store(), await store()];

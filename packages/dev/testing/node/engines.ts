@@ -41,7 +41,7 @@ let warned = false;
  */
 export function realRedis(): TestEngine | null {
   if (redisServerPath() !== null) return redis;
-  const message = "redis-server is not installed: the tests on a real redis-server";
+  const message = "redis-server is not installed: tests that need a real redis-server";
   if (isCi()) throw new Error(`${message} cannot run`);
   if (!warned) console.warn(`NOT RUN: ${message} (npm test explains how to install it)`);
   warned = true;

@@ -54,7 +54,7 @@ export function providedToken(getToken: GetToken, clock: Clock, timeoutMs: numbe
   let isStopped = false;
 
   async function fetchToken(refresh: boolean): Promise<string> {
-    if (isStopped) throw new TypeError("no further token");
+    if (isStopped) throw new TypeError("no more tokens");
     const newToken = await getToken({ refresh });
     if (!isToken(newToken)) throw new TypeError("no token");
     const now = clock.wall();

@@ -120,7 +120,7 @@ export class Redlock extends ErrorEmitter<"error"> {
   ): Promise<T> {
     const routine = rest.at(-1);
     if (typeof routine !== "function")
-      throw invalid("using needs a callback: using(resources, duration, routine).");
+      throw invalid("using() needs a callback: using(resources, duration, routine).");
     const settings = rest.length > 1 ? (rest[0] as Partial<Settings>) : undefined;
     const lock = await this.#acquire(resources, duration, settings, true);
     const letExit = lock.holding.stay();

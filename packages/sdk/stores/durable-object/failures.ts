@@ -42,7 +42,7 @@ export function wrongAnswer(status: number, text: string, body: string): Holdfas
 export function checkStorage(storage: Storage): void {
   if (storage.sql) return;
   throw wrongClass(
-    "the object has no storage.sql; if its class is already declared that way, upgrade wrangler",
+    "the object has no storage.sql; if the class already uses SQLite, upgrade wrangler",
   );
 }
 

@@ -41,7 +41,7 @@ export function decodeAnswer(text: string): unknown {
 export function versionsDiffer(newer: string, older: string): HoldfastError {
   return new HoldfastError(
     "refused",
-    `${newer} runs a newer version of Holdfast, which ${older} does not understand. This stops once a deployment ` +
+    `${newer} runs a newer version of Holdfast, which ${older} does not understand. This resolves once deployment ` +
       "finishes. If the HoldfastObject class belongs to another Worker, deploy both with the same version.",
   );
 }

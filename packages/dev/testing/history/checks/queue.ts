@@ -127,7 +127,7 @@ export const overtaking: Check = perName(({ history, name, states, asked }, _, r
     for (let one = waiters[next]; one && queuedAt(one) < record.invoked.index; one = waiters[++next])
       if (!last || findOrder(one) > findOrder(last)) last = one;
     if (!last || !inLine(record) || findOrder(record) >= findOrder(last)) continue;
-    report`${record.granted?.at ?? 0}: ${{ op: record.op }} was granted ${{ name }} before ${{ op: last.op }}, which was already in the queue when that call started`;
+    report`${record.granted?.at ?? 0}: ${{ op: record.op }} was granted ${{ name }} before ${{ op: last.op }}, though the latter was already queued when the former started`;
   }
 });
 

@@ -19,7 +19,7 @@ export const refusals: Check = perName((named, { promptMs, aftermathMs = 0 }, re
     const later = states.filter(({ at }) => at > invoked.at && at <= ended.at);
     if (later.some((state) => isInTheWay(history, state, record))) continue;
     if (history.faults.felt(client, invoked.at - promptMs, ended.at, aftermathMs)) continue;
-    report`${ended.at}: ${{ op }} was denied ${{ name }} at ${{ at: ended.at }}, despite no other holder or waiter`;
+    report`${ended.at}: ${{ op }} was denied ${{ name }} at ${{ at: ended.at }}, with no other holders or waiters`;
   }
 });
 
