@@ -24,11 +24,14 @@ try {
   const file = join(folder, filename);
   const manual = sizeOf(files.filter(({ path }) => /^(docs|examples)\//.test(path)));
   const code = sizeOf(files) - manual;
-  console.log(`${statSync(file).size} bytes packed; installed: ${code} bytes of code and ${manual} bytes of docs`);
+  console.log(
+    `${statSync(file).size} bytes packed; installed: ${code} bytes of code and ${manual} bytes of docs`,
+  );
   if (code > MAX_BYTES) throw new Error(`more than ${MAX_BYTES} bytes would be installed`);
   if (manual > MAX_MANUAL_BYTES) throw new Error(`the docs and examples exceed ${MAX_MANUAL_BYTES} bytes`);
   const dead = deadLinks(files.map(({ path }) => path));
-  if (dead.length > 0) throw new Error(`these links point to files that aren't in the package:\n${dead.join("\n")}`);
+  if (dead.length > 0)
+    throw new Error(`these links point to files that aren't in the package:\n${dead.join("\n")}`);
   output("publint", ["--strict", file]);
 } finally {
   rmSync(folder, { recursive: true });

@@ -102,7 +102,9 @@ async function openBackend(
   };
   const service = configured(() => readPair(env, { url: "HOLDFAST_URL", token: "HOLDFAST_API_KEY" }));
   if (service && env.HOLDFAST_NAMESPACE)
-    throw usage("HOLDFAST_NAMESPACE and --namespace can't be used with a lock service, which sets its own namespace.");
+    throw usage(
+      "HOLDFAST_NAMESPACE and --namespace can't be used with a lock service, which sets its own namespace.",
+    );
   if (service) return toService(service.url, service.token, keep);
   const { rest, redis } = namedDatabase(env);
   if (rest) return over(restStore({ url: rest[0], token: rest[1] }), () => {});

@@ -15,7 +15,8 @@ export function unpackFromDebian(home: string): string {
   const folder = join(home, "debian");
   const launcher = join(folder, "launcher/redis-server");
   if (existsSync(launcher)) return dirname(launcher);
-  if (findProgram("apt-get") === null) throw new Error("can't download the Debian package: apt-get was not found");
+  if (findProgram("apt-get") === null)
+    throw new Error("can't download the Debian package: apt-get was not found");
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(dirname(launcher), { recursive: true });
   unpackPackages(["redis-server", "redis-tools"], folder);

@@ -38,15 +38,16 @@ export function findWrongImports(file: string, code: string): string[] {
 }
 
 function findProblem(file: string, from: Place, request: string): string | undefined {
-  if (/^holdfast(?:\/|$)/.test(request))
-    return "use a relative path or a workspace package name";
+  if (/^holdfast(?:\/|$)/.test(request)) return "use a relative path or a workspace package name";
   if (!request.startsWith(".") || DATA.test(request)) return undefined;
   if (!/\.tsx?$/.test(request)) return "include the source file's .ts or .tsx extension";
   const source = posix.join(posix.dirname(file), request);
   const to = placeOf(source);
   if (!to || FOR_TESTS.test(source)) return "that file is test-only or isn't in any layer";
   if (to.room === from.room)
-    return to === from || to.floor < from.floor ? undefined : `${to.path} is not in a lower layer than ${from.path}`;
+    return to === from || to.floor < from.floor
+      ? undefined
+      : `${to.path} is not in a lower layer than ${from.path}`;
   const { uses = [] } = HOUSE[from.room] ?? {};
   return uses.includes(to.room) || uses.includes(source) ? undefined : `${from.room} can't use ${to.room}`;
 }

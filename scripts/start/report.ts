@@ -20,7 +20,8 @@ function grantColumns(place: string, client: string, fence: string, waited: stri
 export function faultsOf(result: Result): string[] {
   const { grants, expected, overlaps, fencesRise, counter } = result;
   const faults: string[] = [];
-  if (grants.length !== expected) faults.push(`the lock was granted ${grants.length} times instead of ${expected}`);
+  if (grants.length !== expected)
+    faults.push(`the lock was granted ${grants.length} times instead of ${expected}`);
   if (overlaps > 0) faults.push(`two clients held the lock concurrently ${overlaps} times`);
   if (!fencesRise) faults.push("a fencing token did not increase");
   if (counter !== expected) faults.push(`the counter shows ${counter} instead of ${expected}`);
@@ -41,7 +42,12 @@ export function resultTable(result: Result): string {
       grants.length === expected,
     ),
     row("overlaps", `${overlaps}`, "", overlaps === 0),
-    row("fences", fencesRise ? "rising" : "NOT rising", "each token must exceed all earlier ones", fencesRise),
+    row(
+      "fences",
+      fencesRise ? "rising" : "NOT rising",
+      "each token must exceed all earlier ones",
+      fencesRise,
+    ),
     row(
       "counter",
       `${counter} of ${expected}`,

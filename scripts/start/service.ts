@@ -106,7 +106,11 @@ function whyNot(port: number): Promise<string | undefined> {
     const probe = createServer();
     probe.once("error", ({ code, message }: NodeJS.ErrnoException) =>
       resolve(
-        code === "EADDRINUSE" ? "is in use" : code === "EACCES" ? "needs admin privileges" : `is unusable: ${message}`,
+        code === "EADDRINUSE"
+          ? "is in use"
+          : code === "EACCES"
+            ? "needs admin privileges"
+            : `is unusable: ${message}`,
       ),
     );
     probe.listen(port, HOST, () => probe.close(() => resolve(undefined)));

@@ -49,9 +49,7 @@ export function breakCommand(parent: Command): void {
   addConnectionOptions(command).action(async (name: string | undefined, options: BreakOptions & Targets) => {
     const { reason, yes, forget: key, forgetRequest: requestKey } = options;
     if ([name, key, requestKey].filter((target) => target !== undefined).length !== 1)
-      throw usage(
-        "break requires exactly one of: a lock name, --forget <key>, or --forget-request <key>.",
-      );
+      throw usage("break requires exactly one of: a lock name, --forget <key>, or --forget-request <key>.");
     if (reason.trim() === "" || reason.length > 200) throw usage("--reason must be 1 to 200 characters.");
     if (!yes && !process.stdin.isTTY)
       throw usage("Can't ask for confirmation without a terminal. Pass --yes to skip the prompt.");

@@ -65,5 +65,7 @@ function report(key: string | null, state: Forgetting, { json }: BreakOptions): 
   if (json) print(JSON.stringify({ key, state }, undefined, 2));
   if (state === "running" || state === "changed") throw new Failure(EXIT.conflict, NOT_FORGOTTEN[state]);
   if (json) return;
-  print(state === "free" ? NOT_FORGOTTEN.free : printable(`Forgotten: "${key}". The next call will run again.`));
+  print(
+    state === "free" ? NOT_FORGOTTEN.free : printable(`Forgotten: "${key}". The next call will run again.`),
+  );
 }

@@ -45,7 +45,11 @@ export function keysCommand(parent: Command): void {
 
   subcommand("create", "create an API key and print it (shown only once)")
     .requiredOption("--label <text>", "description of what the key is for")
-    .requiredOption("--scope <scope>", `${SCOPES.join(", ")} (repeatable; no scope implies another)`, addScope)
+    .requiredOption(
+      "--scope <scope>",
+      `${SCOPES.join(", ")} (repeatable; no scope implies another)`,
+      addScope,
+    )
     .option("--prefix <text>", "restrict to lock names with this prefix (repeatable; default: all)", add)
     .addOption(time("--max-ttl <duration>", "maxTtlMs", "maximum lease duration the key can request"))
     .option("--rate <requests/duration>", "rate limit, such as 600/1m", rate)
@@ -94,7 +98,8 @@ async function revoke(id: string, options: KeysOptions): Promise<void> {
     );
   await serviceApi(options)("DELETE", `v1/keys/${id}`);
   if (options.json) print(JSON.stringify({ id, revoked: true }, undefined, 2));
-  else printMessage(`${id} is revoked. Servers that cached the key may accept it for up to 30 s (keyCacheMs).`);
+  else
+    printMessage(`${id} is revoked. Servers that cached the key may accept it for up to 30 s (keyCacheMs).`);
 }
 
 function describe({ id, label, tenant, scopes, prefixes, maxTtlMs, expiresAt }: KeyInfo): string {
@@ -115,7 +120,8 @@ function add(value: string, earlier: readonly string[] = []): readonly string[] 
 }
 
 function addScope(value: string, earlier?: readonly string[]): readonly string[] {
-  if (!SCOPES.some((scope) => scope === value)) throw new InvalidArgumentError(`Valid scopes: ${SCOPES.join(", ")}.`);
+  if (!SCOPES.some((scope) => scope === value))
+    throw new InvalidArgumentError(`Valid scopes: ${SCOPES.join(", ")}.`);
   return add(value, earlier);
 }
 

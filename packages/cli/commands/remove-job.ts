@@ -23,7 +23,9 @@ export function removeJobCommand(parent: Command): void {
     await connected(options, async ({ jobs, locks }) => {
       const removed = await createCronOver({ commands: jobs, locks }).remove(job);
       print(
-        printable(removed ? `Removed: "${job}".` : `Job "${job}" not found. Run holdfast history to list jobs.`),
+        printable(
+          removed ? `Removed: "${job}".` : `Job "${job}" not found. Run holdfast history to list jobs.`,
+        ),
       );
     });
   });

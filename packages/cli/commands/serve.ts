@@ -41,7 +41,11 @@ export function serveCommand(parent: Command): void {
   const command = parent
     .command("serve")
     .description("run the lock service and its dashboard")
-    .option("--port <number>", `listen port, or 0 for any free port (default: $PORT or ${DEFAULT_PORT})`, port)
+    .option(
+      "--port <number>",
+      `listen port, or 0 for any free port (default: $PORT or ${DEFAULT_PORT})`,
+      port,
+    )
     .option("--host <address>", "listen address, or 0.0.0.0 for all interfaces", "127.0.0.1")
     .addHelpText("after", HELP);
   addConnectionOptions(command).action(async (options: ServeOptions) => {

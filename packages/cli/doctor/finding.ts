@@ -76,7 +76,8 @@ export function deniesKeys(error: string): boolean {
 function missingRight(error: string, namespace: string): string | undefined {
   const [, command] = /the '([\w|]+)' command/.exec(error) ?? [];
   if (command) return `Add +${command} to the Redis user's ACL.`;
-  if (deniesKeys(error)) return `Add "~${namespace}:*" to the Redis user's ACL, or choose another --namespace.`;
+  if (deniesKeys(error))
+    return `Add "~${namespace}:*" to the Redis user's ACL, or choose another --namespace.`;
   if (/\bchannels?\b/.test(error))
     return `Add "&${namespace}:*" to the Redis user's ACL. In Redis 7, new users have no channel access.`;
   return undefined;

@@ -40,6 +40,8 @@ export function reportText({ versions, database, tookMs, keysLeft, checks, ok }:
         ? `Could not determine whether locks work with this database. Inconclusive checks: ${failed}.`
         : `Locks do not work with this database, or are unsafe. Failed checks: ${failed}.`,
     ...(ok && worth.length > 0 ? [`Checks with warnings: ${worth.join(", ")}.`] : []),
-    ...(keysLeft > 0 ? [`Up to ${keysLeft} test keys could not be deleted; they will expire within minutes.`] : []),
+    ...(keysLeft > 0
+      ? [`Up to ${keysLeft} test keys could not be deleted; they will expire within minutes.`]
+      : []),
   ].join("\n");
 }

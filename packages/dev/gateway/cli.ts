@@ -23,7 +23,9 @@ const command = new Command("holdfast-gateway")
   .option("--port <number>", "port to listen on, or 0 for any free port", number, DEFAULT_PORT)
   .option("--host <address>", "interface to listen on", "127.0.0.1")
   .addOption(
-    new Option("--token <token>", "token with full access").env("UPSTASH_REDIS_REST_TOKEN").default(DEFAULT_TOKEN),
+    new Option("--token <token>", "token with full access")
+      .env("UPSTASH_REDIS_REST_TOKEN")
+      .default(DEFAULT_TOKEN),
   )
   .option("--read-only-token <token>", "token that can only run read commands")
   .addOption(

@@ -73,10 +73,7 @@ export function createGuard<Args extends readonly unknown[]>(
       const key = checkOwnKey(await options.key(...((await argsWithCopy?.(bodyLimits.unread)) ?? args)));
       // Applies to every method, because the function may have rejected a signature.
       if (key === undefined && required)
-        throw new Problem(
-          "key-missing",
-          "The request's idempotency key is missing or was rejected.",
-        );
+        throw new Problem("key-missing", "The request's idempotency key is missing or was rejected.");
       return key;
     }
     const header = request.headers.get("idempotency-key");

@@ -40,9 +40,7 @@ function malformed(fault: string): Problem {
 export function checkOwnKey(key: unknown): string | undefined {
   if (key === undefined || key === null || key === "") return undefined;
   if (typeof key !== "string" && !Number.isSafeInteger(key)) {
-    warnOnce(
-      "the key option must return a string or an integer, or undefined if the request has no key.",
-    );
+    warnOnce("the key option must return a string or an integer, or undefined if the request has no key.");
     throw new Problem("key-malformed", "The idempotency key must be a string or an integer.");
   }
   if (isFromMissingValue("key", String(key)))
@@ -58,10 +56,7 @@ export function callerByAuthorization(headers: Pick<Headers, "get">): string {
     "a request with a key got a 401 because it has no Authorization header. If callers sign in another way, set " +
       "the scope option to a function that returns the user's ID, or a constant if all callers may see all responses.",
   );
-  throw new Problem(
-    "caller-unknown",
-    "This request has no Authorization header. Sign in and try again.",
-  );
+  throw new Problem("caller-unknown", "This request has no Authorization header. Sign in and try again.");
 }
 
 /** In untyped code, a scope might be `isSignedIn && user.id` or `Number(header)`. */
@@ -81,10 +76,7 @@ export function checkCaller(caller: unknown): string | number {
       "a request got a 401 because the scope option didn't return a string or number. Other values may look " +
         "the same for all callers. Return the user's ID, as in String(user.id).",
     );
-  throw new Problem(
-    "caller-unknown",
-    "This request doesn't identify the caller. Sign in and try again.",
-  );
+  throw new Problem("caller-unknown", "This request doesn't identify the caller. Sign in and try again.");
 }
 
 function isFromMissingValue(option: "key" | "scope", text: string): boolean {

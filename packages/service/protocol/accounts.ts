@@ -28,7 +28,9 @@ const rights = {
     .array(prefix)
     .min(1)
     .max(20)
-    .describe('The key can only use lock names that start with one of these prefixes. [""] allows all names.'),
+    .describe(
+      'The key can only use lock names that start with one of these prefixes. [""] allows all names.',
+    ),
   maxTtlMs: ttlMs
     .optional()
     .describe(
@@ -105,7 +107,9 @@ export const me = z
     ...rights,
     prefixes: z
       .array(prefix)
-      .describe('The caller can use lock names that start with one of these prefixes. [""] allows all names.'),
+      .describe(
+        'The caller can use lock names that start with one of these prefixes. [""] allows all names.',
+      ),
     names: z
       .array(lockName)
       .optional()

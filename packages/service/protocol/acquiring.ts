@@ -24,11 +24,7 @@ const inQueue = z
   .strictObject({
     channel: wakeChannel,
     nonce: token.describe("Identifies this waiter's wake-up notifications."),
-    forMs: z
-      .int()
-      .min(0)
-      .max(2_147_483_647)
-      .describe("The maximum time to wait, or 0 for no limit."),
+    forMs: z.int().min(0).max(2_147_483_647).describe("The maximum time to wait, or 0 for no limit."),
     waitedMs: waitedMs
       .default(0)
       .describe("How long the client has waited so far, for the lock history. Send 0 in the first request."),
@@ -65,13 +61,17 @@ export const acquireBody = z
     kind: z.enum(["mutex", "read", "write", "semaphore"]).default("mutex"),
     permits: within(LIMITS.permits)
       .optional()
-      .describe("The semaphore's total permits. Your request is only granted if usage stays within this limit."),
+      .describe(
+        "The semaphore's total permits. Your request is only granted if usage stays within this limit.",
+      ),
     weight: within(LIMITS.permits).optional().describe("How many permits to acquire. Default: 1."),
     ...terms,
     fair: z
       .boolean()
       .default(true)
-      .describe("Whether to wait in FIFO order. If false, the request takes free capacity ahead of the queue."),
+      .describe(
+        "Whether to wait in FIFO order. If false, the request takes free capacity ahead of the queue.",
+      ),
     maxWaiters: within(LIMITS.maxWaiters)
       .optional()
       .describe("Fail with 409 `queue-full` instead of waiting if this many callers are already queued."),

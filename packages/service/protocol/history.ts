@@ -85,12 +85,17 @@ export const stuck = z
     asOf: moment,
     locks: z.object({
       total: z.int().min(0),
-      waiting: z.int().min(0).describe("Waiters across all locks, except stale (disconnected or timed-out) ones."),
+      waiting: z
+        .int()
+        .min(0)
+        .describe("Waiters across all locks, except stale (disconnected or timed-out) ones."),
       uncheckedQueues: z
         .int()
         .min(0)
         .optional()
-        .describe("The number of queues whose counts may still include stale (disconnected or timed-out) waiters."),
+        .describe(
+          "The number of queues whose counts may still include stale (disconnected or timed-out) waiters.",
+        ),
       mostWaited: few(lockRow).describe("The longest queues."),
       longestHeld: few(lockRow).describe(
         "A shared lock is ranked by the holder whose lease expires first, which may not be its oldest holder.",
@@ -103,9 +108,13 @@ export const stuck = z
     jobs: z.object({
       total: z.int().min(0),
       inTrouble: z.int().min(0),
-      worst: few(jobInTrouble).describe("Jobs that are overdue, failed, or abandoned, longest-standing first."),
+      worst: few(jobInTrouble).describe(
+        "Jobs that are overdue, failed, or abandoned, longest-standing first.",
+      ),
       complete: z.boolean().describe("False if there are too many jobs to read them all."),
-      readAt: moment.describe("When the full job list was last read. Failures since then are still included."),
+      readAt: moment.describe(
+        "When the full job list was last read. Failures since then are still included.",
+      ),
     }),
   })
   .openapi("Stuck");

@@ -45,7 +45,9 @@ export const extendBody = z
 export const releaseBody = z
   .strictObject({
     ...held,
-    fence: fence.optional().describe("The lease's fencing token. If you send it, a retry returns the same outcome."),
+    fence: fence
+      .optional()
+      .describe("The lease's fencing token. If you send it, a retry returns the same outcome."),
     expiresAt: moment
       .optional()
       .describe(
@@ -102,7 +104,12 @@ export const releaseAllBody = z
 export const countDownBody = z
   .strictObject({
     count: within(LIMITS.latchCount).describe("The latch's initial count. Must be the same for all callers."),
-    n: z.int().min(0).max(LIMITS.latchCount.max).default(1).describe("Amount to subtract, or 0 to just read."),
+    n: z
+      .int()
+      .min(0)
+      .max(LIMITS.latchCount.max)
+      .default(1)
+      .describe("Amount to subtract, or 0 to just read."),
     keepMs: z
       .int()
       .min(0)

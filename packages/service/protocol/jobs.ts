@@ -105,14 +105,19 @@ export const againBody = z
       description: "The occurrence (scheduled run), as shown in the job's history.",
       example: "2026-11-21T02:00:00.000Z",
     }),
-    force: z.boolean().optional().describe("Allow a rerun even if the occurrence already succeeded. Default: false."),
+    force: z
+      .boolean()
+      .optional()
+      .describe("Allow a rerun even if the occurrence already succeeded. Default: false."),
     reason: z.string().trim().min(1).max(200).optional(),
   })
   .openapi("RunAgain");
 
 const state = z
   .enum(["reopened", "succeeded", "running", "unknown"])
-  .describe("`reopened` means the occurrence will run on its next delivery. Other values explain why nothing changed.");
+  .describe(
+    "`reopened` means the occurrence will run on its next delivery. Other values explain why nothing changed.",
+  );
 
 export const againAnswer = z.object({ state }).openapi("RanAgain");
 

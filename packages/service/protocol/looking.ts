@@ -195,7 +195,11 @@ export const lockPage = z
   .object({
     locks: z.array(lockRow),
     asOf: moment,
-    total: z.int().min(0).optional().describe("The total number of locks across all pages. Only set in sorted lists."),
+    total: z
+      .int()
+      .min(0)
+      .optional()
+      .describe("The total number of locks across all pages. Only set in sorted lists."),
     // Only in sorted lists.
     ...z.object(freshness).partial().shape,
     inspections: z
@@ -231,6 +235,8 @@ export const breakAnswer = z
     changed: z
       .boolean()
       .optional()
-      .describe("Set if you sent `fence` and nothing was released: true if others hold the lock, false if it's free."),
+      .describe(
+        "Set if you sent `fence` and nothing was released: true if others hold the lock, false if it's free.",
+      ),
   })
   .openapi("Broken");

@@ -122,7 +122,8 @@ export const PROBLEMS = {
  * the only change the service needs.
  */
 export const WAIT_FIELDS = {
-  freeInMs: "Time until the current lease expires, unless it's extended. Only set for `held` and `queue-full`.",
+  freeInMs:
+    "Time until the current lease expires, unless it's extended. Only set for `held` and `queue-full`.",
   heldForMs: "Time since the lock was last granted. Only set for `held` and `queue-full`.",
   position: "The position in the queue, or 0 if not queued. Only set for `held`.",
 } as const;

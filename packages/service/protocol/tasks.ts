@@ -85,7 +85,9 @@ export const beginAnswer = z
       ...now,
       retryAfterMs: duration
         .optional()
-        .describe("Time until the lock is free for this task. Only set if it's known and the call won't wait."),
+        .describe(
+          "Time until the lock is free for this task. Only set if it's known and the call won't wait.",
+        ),
     }),
     z.object({ state: z.enum(["stale", "mismatch"]), ...now }),
   ])
@@ -96,7 +98,9 @@ export const finishBody = z
     ...attempt,
     keepForMs: z
       .union([z.literal(0), attempt.keepForMs])
-      .describe("0 shares the result with waiting calls without keeping it. Only a successful `once` call can use 0."),
+      .describe(
+        "0 shares the result with waiting calls without keeping it. Only a successful `once` call can use 0.",
+      ),
     state: z.enum(["succeeded", "failed", "abandoned", "withdrawn"]),
     result,
     resultTypes,
@@ -153,7 +157,10 @@ export const lookBody = z
   .strictObject({
     tasks: z.array(task).min(1).max(100).describe("All tasks must belong to the same job."),
     results: z.boolean().default(false),
-    details: z.boolean().optional().describe("Whether to include the expiry time for a `once` key. Default: false."),
+    details: z
+      .boolean()
+      .optional()
+      .describe("Whether to include the expiry time for a `once` key. Default: false."),
   })
   .openapi("LookAtTasks");
 
@@ -164,7 +171,9 @@ const onceDetails = z
     shared: z
       .object({ attempt: z.int(), fingerprint: z.string() })
       .optional()
-      .describe("Set if the result is only shared with calls that waited for this attempt, rather than kept."),
+      .describe(
+        "Set if the result is only shared with calls that waited for this attempt, rather than kept.",
+      ),
     keptUntil: moment.optional().describe("When the record expires. Set if details were requested."),
   })
   .describe("Set for a `once` key if results or details were requested.");

@@ -85,7 +85,9 @@ export const kind = z.enum(["mutex", "readwrite", "semaphore"]);
 export const hash = z
   .string()
   .regex(/^[0-9a-f]{40}$/)
-  .describe("The attempt's SHA-1 hash, in hex. It identifies a holder or waiter but can't be used as a credential.");
+  .describe(
+    "The attempt's SHA-1 hash, in hex. It identifies a holder or waiter but can't be used as a credential.",
+  );
 export const user = z
   .string()
   .describe("The `sub` claim in the requester's JWT. Unlike `metadata`, it's verified by the service.");
@@ -99,7 +101,9 @@ export const outcome = z.enum(["released", "expired", "lost"]);
 export const metadata = z
   .unknown()
   .refine(fits, `must be JSON of at most ${LIMITS.metadataLength.max} characters`)
-  .describe("Any JSON value up to 1,024 characters. Anyone inspecting the lock sees it, so don't include secrets.");
+  .describe(
+    "Any JSON value up to 1,024 characters. Anyone inspecting the lock sees it, so don't include secrets.",
+  );
 
 function fits(value: unknown): boolean {
   try {

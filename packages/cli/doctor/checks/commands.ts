@@ -63,7 +63,8 @@ export const commands: Check = {
     const answer = await evaluate(context, SCRIPT, keys);
     const errors =
       "error" in answer ? [answer.error] : (readResult(answer) as string[]).map(context.database.clean);
-    if (errors.length === 0) return success(`all ${COMMANDS.length} required commands work on ${namespace}:*`);
+    if (errors.length === 0)
+      return success(`all ${COMMANDS.length} required commands work on ${namespace}:*`);
 
     const keysDenied = errors.some(deniesKeys);
     const statuses = new Set<Status>(errors.map(classifyRefusal));
@@ -93,7 +94,8 @@ function summary(names: readonly string[], errors: readonly string[]): string {
   return names.length > 1 ? `${names.join(", ")}: ${first.slice(first.indexOf(" ") + 1)}` : first;
 }
 
-const RIGHTS = "Add +eval and +evalsha to the user's ACL, or use a full-access token. Read-only tokens can't lock.";
+const RIGHTS =
+  "Add +eval and +evalsha to the user's ACL, or use a full-access token. Read-only tokens can't lock.";
 /** A digest that matches no script. */
 const NOBODYS = "0".repeat(40);
 
@@ -103,7 +105,8 @@ export const scripts: Check = {
   async run(context) {
     const cures = {
       "not-allowed": RIGHTS,
-      "not-supported": "Enable EVAL and EVALSHA on the server, or use another server. Locks need Lua scripts.",
+      "not-supported":
+        "Enable EVAL and EVALSHA on the server, or use another server. Locks need Lua scripts.",
     };
     const evaluated = await evaluate(context, "return 1");
     if ("error" in evaluated) return refused(context.namespace, "error", evaluated.error, cures);
@@ -128,7 +131,8 @@ export const hashing: Check = {
   async run(context) {
     const answer = await evaluate(context, "return redis.sha1hex('abc')");
     if ("result" in answer && answer.result === DIGEST_OF_ABC) return success("redis.sha1hex is available");
-    const without = "Without sha1hex, locking works, but update, jobs, inspect, list, and the dashboard fail.";
+    const without =
+      "Without sha1hex, locking works, but update, jobs, inspect, list, and the dashboard fail.";
     if ("error" in answer && !/sha1hex|attempt to call/i.test(answer.error))
       return refused(context.namespace, "warning", answer.error);
     return {

@@ -83,6 +83,8 @@ export const slots: Check = {
         "this is one node of a Redis Cluster, so it holds only some of the locks",
         "Connect with a cluster client: ioredisStore(new Cluster(nodes)).",
       );
-    return success("one endpoint with multiple hash slots, so each lock needs its own request", { divided: true });
+    return success("one endpoint with multiple hash slots, so each lock needs its own request", {
+      divided: true,
+    });
   },
 };

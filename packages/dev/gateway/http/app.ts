@@ -97,7 +97,10 @@ const answerAdmin = async ({ checkAdminToken, faults, meter }: Parts, call: Call
   if (!checkAdminToken(call.incoming.headers.authorization)) throw new RequestProblem("Unauthorized", 401);
   const path = call.target.segments.slice(1).join("/");
   if (path === "faults" && !faults.allowed)
-    throw new RequestProblem("ERR fault injection is disabled: start the gateway with --faults or faults: true", 404);
+    throw new RequestProblem(
+      "ERR fault injection is disabled: start the gateway with --faults or faults: true",
+      404,
+    );
 
   const route = `${call.incoming.method} ${path}`;
   if (route === "DELETE meter") await meter.reset();
@@ -124,7 +127,9 @@ const replyForm = ({ incoming: { headers } }: AdmittedCall): ReplyForm => {
     throw new RequestProblem("ERR Upstash-Response-Format must be json or resp2");
   }
   if (format === "resp2" && base64) {
-    throw new RequestProblem("ERR Upstash-Encoding: base64 cannot be used with Upstash-Response-Format: resp2");
+    throw new RequestProblem(
+      "ERR Upstash-Encoding: base64 cannot be used with Upstash-Response-Format: resp2",
+    );
   }
   return { resp2: format === "resp2", encoding: base64 ? "base64" : "utf8" };
 };

@@ -16,7 +16,9 @@ const argument = (value: unknown): string => {
       if (isLosslessNumber(value)) return value.toString();
       // Clients send null as the string "null", and undefined as a JSON null.
       if (value === null) return "null";
-      throw new RequestProblem("ERR failed to parse command: arguments must be strings, numbers, or booleans");
+      throw new RequestProblem(
+        "ERR failed to parse command: arguments must be strings, numbers, or booleans",
+      );
   }
 };
 

@@ -166,9 +166,7 @@ function checkResponse(response: Response): Response {
   // Bun drops the Content-Type of a Blob or form unless the headers are read before the body.
   const { headers, body }: Partial<Response> = Object(response);
   if (!headers || (body !== null && typeof body?.getReader !== "function"))
-    throw invalid(
-      "the lockedResponse callback must return a Response. For any other result, use request().",
-    );
+    throw invalid("the lockedResponse callback must return a Response. For any other result, use request().");
   if (response.bodyUsed || body?.locked)
     throw invalid(
       "the lockedResponse callback returned a Response whose body was already read. Read a clone() instead.",

@@ -119,9 +119,7 @@ function checkNodes(caller: string, stores: readonly Store[], labels: unknown): 
     new Set(given).size === given.length &&
     [...given].every((label) => typeof label === "string" && /^[\w.:-]{1,64}$/.test(label));
   if (!fits)
-    throw invalid(
-      "labels must be unique, one per node, and 1 to 64 characters from A-Z a-z 0-9 _ . : -",
-    );
+    throw invalid("labels must be unique, one per node, and 1 to 64 characters from A-Z a-z 0-9 _ . : -");
   return [...stores].map((store: Store, i) => {
     const label = given[i] as string;
     if (typeof store?.run !== "function")
@@ -133,9 +131,7 @@ function checkNodes(caller: string, stores: readonly Store[], labels: unknown): 
         `${caller}: ${label} is a Redis Cluster, but a node must keep all locks on one server. Use a server without cluster mode.`,
       );
     if (stores.indexOf(store) !== i)
-      throw invalid(
-        `${caller}: ${label} is a duplicate store. Each node needs its own database.`,
-      );
+      throw invalid(`${caller}: ${label} is a duplicate store. Each node needs its own database.`);
     return { label, store };
   });
 }

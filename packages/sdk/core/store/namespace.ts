@@ -60,7 +60,9 @@ function warnOfUnusedVariable(maker: string): void {
   const variable = readNamespaceVariable(processVariables());
   if (variable === "" || variable === DEFAULT_NAMESPACE) return;
   const isClass = /^[A-Z]/.test(maker);
-  const where = isClass ? `pass ${maker} a createLocks({ store, namespace }) client` : "pass the namespace option";
+  const where = isClass
+    ? `pass ${maker} a createLocks({ store, namespace }) client`
+    : "pass the namespace option";
   warnOnce(
     `${NAMESPACE_VARIABLE} is ignored because ${maker}'s database is set in code. The namespace is ` +
       `"${DEFAULT_NAMESPACE}". To set it, ${where}.`,

@@ -4,8 +4,7 @@ import type { Outcome } from "../job/outcome.ts";
 
 const REASONS = {
   running: "it's running elsewhere and may still fail. Retry, or set whenRunning to 'wait'.",
-  overlap:
-    "another occurrence of the job is running. Retry later, set overlap to 'queue', or raise waitMs.",
+  overlap: "another occurrence of the job is running. Retry later, set overlap to 'queue', or raise waitMs.",
   "too-soon": "another occurrence started less than lockAtLeastForMs ago. Retry later.",
   succeeded:
     "this call doesn't match a scheduled time, and the latest scheduled run already succeeded. Check that schedule " +

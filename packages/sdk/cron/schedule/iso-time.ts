@@ -32,7 +32,8 @@ export function parseTime(given: string): number | undefined {
   if (NAMED.test(text)) return checked(Date.parse(text), text);
   const parts = TIME.exec(text);
   if (!parts) {
-    if (LOCAL.test(text)) throw invalid(`occurrence ${text} is ambiguous: write it like 2026-11-21T02:00:00Z.`);
+    if (LOCAL.test(text))
+      throw invalid(`occurrence ${text} is ambiguous: write it like 2026-11-21T02:00:00Z.`);
     if (TIMELIKE.test(text))
       throw invalid(`occurrence ${text} has an unknown time format: write it like 2026-11-21T02:00:00Z.`);
     return undefined;

@@ -37,9 +37,7 @@ export function checkZone(timeZone: unknown): string {
   try {
     new Intl.DateTimeFormat("en", { timeZone: zone });
   } catch {
-    throw invalid(
-      "timeZone must be an IANA time zone, such as Europe/Berlin, or Etc/GMT-1 for UTC+1.",
-    );
+    throw invalid("timeZone must be an IANA time zone, such as Europe/Berlin, or Etc/GMT-1 for UTC+1.");
   }
   return zone;
 }

@@ -41,9 +41,7 @@ export function wrongAnswer(status: number, text: string, body: string): Holdfas
 /** @throws HoldfastError `invalid-argument` in a runtime that predates SQLite storage. */
 export function checkStorage(storage: Storage): void {
   if (storage.sql) return;
-  throw wrongClass(
-    "the object has no storage.sql; if the class already uses SQLite, upgrade wrangler",
-  );
+  throw wrongClass("the object has no storage.sql; if the class already uses SQLite, upgrade wrangler");
 }
 
 function wrongClass(explanation: string, options?: ErrorOptions): HoldfastError {

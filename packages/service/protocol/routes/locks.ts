@@ -22,7 +22,9 @@ export const lockRoutes = {
   release: route("post", "/v1/locks/{name}/release", "releaseLock", "Release a lock", {
     ...needs("locks:acquire", "Locks"),
     request: { params: name, body: body(holding.releaseBody) },
-    responses: { 200: json(holding.releaseAnswer, "The outcome: released, already expired, or already lost.") },
+    responses: {
+      200: json(holding.releaseAnswer, "The outcome: released, already expired, or already lost."),
+    },
   }),
   withdraw: route("post", "/v1/locks/{name}/withdraw", "withdrawAcquire", "Cancel an acquire request", {
     description:

@@ -28,13 +28,22 @@ export const operationRoutes = {
   metrics: route("get", "/metrics", "getMetrics", "Read metrics for Prometheus", {
     ...needs("locks:admin", "Operations"),
     responses: {
-      200: { description: "Metrics in Prometheus text format.", content: { "text/plain": { schema: z.string() } } },
+      200: {
+        description: "Metrics in Prometheus text format.",
+        content: { "text/plain": { schema: z.string() } },
+      },
     },
   }),
-  stuck: route("get", "/v1/stuck", "listStuck", "List long queues, long-held locks, lost leases, and failed jobs", {
-    ...needs("locks:read", "Operations"),
-    responses: { 200: json(history.stuck, "Up to ten entries in each category.") },
-  }),
+  stuck: route(
+    "get",
+    "/v1/stuck",
+    "listStuck",
+    "List long queues, long-held locks, lost leases, and failed jobs",
+    {
+      ...needs("locks:read", "Operations"),
+      responses: { 200: json(history.stuck, "Up to ten entries in each category.") },
+    },
+  ),
 
   // Event streams and history.
   wakeUps: route("post", "/v1/wake-ups", "streamWakeUps", "Subscribe to wake-ups", {
@@ -53,12 +62,19 @@ export const operationRoutes = {
     request: { body: body(watching.watchBody) },
     responses: { 200: stream("Server-sent events.") },
   }),
-  watchOnce: route("post", "/v1/watch/once", "readLockStates", "Get the holders and waiters of specific locks", {
-    description: "Returns the same initial states as POST /v1/watch, for clients that can't keep a stream open.",
-    ...needs("locks:read", "Locks"),
-    request: { body: body(watching.watchOnceBody) },
-    responses: { 200: json(watching.lockStates, "The state of each lock.") },
-  }),
+  watchOnce: route(
+    "post",
+    "/v1/watch/once",
+    "readLockStates",
+    "Get the holders and waiters of specific locks",
+    {
+      description:
+        "Returns the same initial states as POST /v1/watch, for clients that can't keep a stream open.",
+      ...needs("locks:read", "Locks"),
+      request: { body: body(watching.watchOnceBody) },
+      responses: { 200: json(watching.lockStates, "The state of each lock.") },
+    },
+  ),
   events: route("get", "/v1/events", "streamEvents", "Stream lock events", {
     description:
       "Each `lock` event contains a LockEvent. When you reconnect, send the last event's ID as Last-Event-ID to receive missed events first. " +
@@ -110,7 +126,9 @@ export const operationRoutes = {
     ...needs("locks:admin", "Accounts"),
     request: { params: z.object({ id: accounts.keyId.openapi({ param: { name: "id", in: "path" } }) }) },
     responses: {
-      204: { description: "The key was revoked. Service instances may accept it until their key cache expires." },
+      204: {
+        description: "The key was revoked. Service instances may accept it until their key cache expires.",
+      },
     },
     problems: ["not-found"],
   }),

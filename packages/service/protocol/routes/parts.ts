@@ -122,17 +122,26 @@ export const problem = z
     detail: z.string(),
     errors: z.array(fieldError).optional().describe("The invalid fields. Only set for `invalid-argument`."),
     ...waitFields,
-    blocked: z.int().min(0).optional().describe("The zero-based index of the busy lock. Only set for `held`."),
+    blocked: z
+      .int()
+      .min(0)
+      .optional()
+      .describe("The zero-based index of the busy lock. Only set for `held`."),
     retryInMs: duration
       .optional()
       .describe(
         "How long to wait before retrying. Only set for `held`, when a request uses `inQueue` with quorum (multi-node) locks, which have no queue.",
       ),
-    storeTime: z.int().optional().describe("The database server's time. Only set for `held` and `queue-full`."),
+    storeTime: z
+      .int()
+      .optional()
+      .describe("The database server's time. Only set for `held` and `queue-full`."),
     reason: z
       .enum(["expired", "taken", "max-hold", ...REFUSAL_REASONS])
       .optional()
-      .describe("The cause of a `lost` error or some `refused` errors. `quota` means the database hit its plan limit."),
+      .describe(
+        "The cause of a `lost` error or some `refused` errors. `quota` means the database hit its plan limit.",
+      ),
     fence: z.int().optional().describe("The lease's fencing token, if known. Only set for `lost`."),
   })
   .openapi("Problem") satisfies z.ZodType<ProblemBody>;

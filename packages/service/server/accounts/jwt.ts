@@ -185,7 +185,10 @@ function toPrincipal(issuer: CheckedIssuer, claims: JWTPayload): Principal {
 
 function readSubject({ sub }: JWTPayload): string {
   if (typeof sub !== "string" || sub === "" || sub.length > MAX_SUBJECT || /[\p{Cc}\p{Cs}]/u.test(sub))
-    throw new Problem("forbidden", "The token's sub claim must be a string of 1 to 255 printable characters.");
+    throw new Problem(
+      "forbidden",
+      "The token's sub claim must be a string of 1 to 255 printable characters.",
+    );
   return sub;
 }
 
@@ -193,7 +196,8 @@ function readTenant(issuer: CheckedIssuer, claims: JWTPayload): string | undefin
   if (issuer.tenantClaim === undefined) return issuer.tenant;
   const named = Object.hasOwn(claims, issuer.tenantClaim) ? claims[issuer.tenantClaim] : undefined;
   const tenant = issuer.tenants?.find((allowed) => allowed === named);
-  if (tenant === undefined) throw new Problem("forbidden", "The token's tenant claim is missing or not allowed.");
+  if (tenant === undefined)
+    throw new Problem("forbidden", "The token's tenant claim is missing or not allowed.");
   return tenant;
 }
 
@@ -202,6 +206,9 @@ function readScopes(issuer: CheckedIssuer, { scopes, scope }: JWTPayload): reado
   const carried = Array.isArray(scopes) ? scopes : typeof scope === "string" ? scope.split(" ") : [];
   const counting = issuer.scopes.filter((allowed) => carried.includes(allowed));
   if (counting.length === 0)
-    throw new Problem("forbidden", "The token needs a scope that this service accepts, such as locks:acquire.");
+    throw new Problem(
+      "forbidden",
+      "The token needs a scope that this service accepts, such as locks:acquire.",
+    );
   return counting;
 }

@@ -74,7 +74,10 @@ function reportHiddenHolders(context: TenantContext, { locks }: AllLocks): void 
   const count = locks.filter(mayHideOlderHolder).length;
   if (count === 0) return;
   const which = count === 1 ? "1 shared lock" : `${count} shared locks`;
-  reportTrouble(context, `Could not find the oldest holder of ${which}, so a long-held lock may go unreported.`);
+  reportTrouble(
+    context,
+    `Could not find the oldest holder of ${which}, so a long-held lock may go unreported.`,
+  );
 }
 
 async function readLosses(

@@ -86,7 +86,10 @@ const wellFormedPath: MiddlewareHandler = async (c, next) => {
   try {
     if (c.req.url.includes("%")) decodeURIComponent(new URL(c.req.url).pathname);
   } catch {
-    throw new Problem("malformed-path", "Percent-encode the name as UTF-8, for example with encodeURIComponent.");
+    throw new Problem(
+      "malformed-path",
+      "Percent-encode the name as UTF-8, for example with encodeURIComponent.",
+    );
   }
   await next();
 };

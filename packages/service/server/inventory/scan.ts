@@ -130,7 +130,8 @@ async function takeStep(context: TenantContext, { current, last }: Progress) {
   const page = await scanNode(context, before.node, before.cursor);
   // Every lock is on a majority of nodes, so a minority can be skipped.
   const silent = before.silent + (page ? 0 : 1);
-  if (silent > lockStores.length / 2) throw new Problem("unavailable", "Most quorum nodes are not responding.");
+  if (silent > lockStores.length / 2)
+    throw new Problem("unavailable", "Most quorum nodes are not responding.");
   const [cursor = "0", ...keys] = page ?? [];
   const pass = { startedAt: before.startedAt, steps: before.steps + 1 };
   const node = cursor === "0" ? before.node + 1 : before.node;

@@ -61,7 +61,8 @@ const KNOWN = [
 export function checkAlerts(alerts: AlertsOptions | undefined): void {
   if (alerts === undefined) return;
   const unknown = Object.keys(alerts).find((name) => !KNOWN.includes(name));
-  if (unknown !== undefined) throw misconfigured(`${OPTION} has an unknown setting: ${JSON.stringify(unknown)}.`);
+  if (unknown !== undefined)
+    throw misconfigured(`${OPTION} has an unknown setting: ${JSON.stringify(unknown)}.`);
   const { webhooks, dashboardUrl, allowInside = false } = alerts;
   if (!Array.isArray(webhooks) || webhooks.length === 0 || webhooks.length > 10)
     throw misconfigured(`${OPTION}: webhooks must be a list of 1 to 10 entries.`);
@@ -84,7 +85,8 @@ function wrongWith({ url: text, kind = "signed", secret }: AlertWebhook, allowIn
   const url = parseUrl(text);
   if (url === undefined || !/^https?:$/.test(url.protocol)) return "must have an https URL";
   if (url.username !== "" || url.password !== "") return "must not have a username or password in its URL";
-  if (!allowInside && isInside(url.hostname)) return "has a private network address; set allowInside to allow it";
+  if (!allowInside && isInside(url.hostname))
+    return "has a private network address; set allowInside to allow it";
   if (!allowInside && url.protocol !== "https:") return "must have an https URL";
   if (kind !== "slack" && kind !== "signed") return 'must have kind set to "slack" or "signed"';
   if (kind === "signed" && (secret ?? "").length < 24) return "needs a secret of at least 24 characters";

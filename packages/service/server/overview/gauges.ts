@@ -12,16 +12,21 @@ import { maySeeJob } from "./stuck.ts";
 const HELP = {
   holdfast_locks_held: "Locks that are currently held.",
   holdfast_locks_waiting: "Callers waiting for locks, excluding stale (disconnected or timed-out) waiters.",
-  holdfast_locks_unchecked_queues: "Queues whose counts may include stale (disconnected or timed-out) waiters.",
-  holdfast_lock_longest_hold_seconds: "Longest time any current lock has been held, excluding leader elections.",
+  holdfast_locks_unchecked_queues:
+    "Queues whose counts may include stale (disconnected or timed-out) waiters.",
+  holdfast_lock_longest_hold_seconds:
+    "Longest time any current lock has been held, excluding leader elections.",
   holdfast_lock_longest_wait_seconds:
     "Longest current wait at the front of a lock's queue, excluding leader elections.",
-  holdfast_locks_complete: "0 if the lock gauges are unavailable or may omit some locks or their oldest holders.",
-  holdfast_locks_scan_age_seconds: "Age of the last full scan. Newer locks acquired directly by SDKs may be missing.",
+  holdfast_locks_complete:
+    "0 if the lock gauges are unavailable or may omit some locks or their oldest holders.",
+  holdfast_locks_scan_age_seconds:
+    "Age of the last full scan. Newer locks acquired directly by SDKs may be missing.",
   holdfast_jobs_overdue: "Jobs that were due more than a minute ago and have not succeeded since.",
   holdfast_jobs_failed: "Jobs that have failed or were abandoned, and have not succeeded since.",
   holdfast_jobs_complete: "0 if the job gauges are unavailable or may omit some jobs.",
-  holdfast_jobs_age_seconds: "Time since the full job list was last read. New failures are counted immediately.",
+  holdfast_jobs_age_seconds:
+    "Time since the full job list was last read. New failures are counted immediately.",
 } as const;
 
 type Values = Partial<Record<keyof typeof HELP, number>>;

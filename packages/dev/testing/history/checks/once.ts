@@ -20,7 +20,8 @@ function grantedOnce(history: History, report: Report): void {
     const { at, op } = event;
     const ended = history.operations.get(op)?.ended;
     if (served.has(op)) report`${at}: ${{ op }} was granted the lock twice`;
-    else if (ended) report`${at}: ${{ op }} was granted the lock after it had ended with the outcome ${ended.type}`;
+    else if (ended)
+      report`${at}: ${{ op }} was granted the lock after it had ended with the outcome ${ended.type}`;
     served.add(op);
   }
 }

@@ -78,9 +78,7 @@ function readSchedule(headers: Headers): VercelRun | undefined {
 function fromSchedule({ name, namespace, executionId, scheduledAt }: VercelRun): Known {
   const occurrence = new Date(scheduledAt);
   if (!name || Number.isNaN(occurrence.getTime()))
-    throw invalid(
-      "fromVercel needs the request, or the name and scheduled time of a Vercel Schedules run.",
-    );
+    throw invalid("fromVercel needs the request, or the name and scheduled time of a Vercel Schedules run.");
   const job = qualify(name, namespace);
   return { job, occurrence, missedAfterMs: SCHEDULES_DELAY_MS, metadata: { execution: executionId } };
 }

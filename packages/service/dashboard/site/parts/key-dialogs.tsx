@@ -55,9 +55,9 @@ export function CreateKeyDialog({ session, onClose, onMade }: CreateProps) {
         <textarea name="prefixes" rows={2} spellcheck={false} />
       </label>
       <p class="muted small">
-        A key with <code>locks:read</code> and no prefixes can read every result stored by once(). Result names
-        start with <code>once:</code>, so limiting the key to <code>document:</code> and <code>cron:</code>,
-        for example, blocks access to them.
+        A key with <code>locks:read</code> and no prefixes can read every result stored by once(). Result
+        names start with <code>once:</code>, so limiting the key to <code>document:</code> and{" "}
+        <code>cron:</code>, for example, blocks access to them.
       </p>
       <div class="fields">
         <label>

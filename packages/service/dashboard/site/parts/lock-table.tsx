@@ -79,9 +79,7 @@ function Row({ row }: { row: LockRow }) {
       <td class="wide">
         <Kind value={row.kind} />
       </td>
-      <td class="wide">
-        {holder ? <Holders row={row} holder={holder} /> : <span class="muted">none</span>}
-      </td>
+      <td class="wide">{holder ? <Holders row={row} holder={holder} /> : <span class="muted">none</span>}</td>
       <td class="wide number">{holder ? age(now.value - holder.since) : ""}</td>
       <td>{holder ? <TimeLeft {...holder} key={holder.hash} /> : <span class="muted">free</span>}</td>
       <td class="number">
