@@ -132,7 +132,7 @@ onEveryEngine("close() while a function runs", (f) => {
     for (const error of [signal.reason, lease.signal.reason, await lease.extend().catch((error) => error)]) {
       expect(error).toBeInstanceOf(LockLostError);
       expect(error).toMatchObject({ code: "lost", reason: "taken" });
-      expect(error.message).toMatch(/is lost: its client was closed\.$/);
+      expect(error.message).toMatch(/was lost: its client was closed\.$/);
     }
   });
 

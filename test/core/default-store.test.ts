@@ -113,7 +113,7 @@ describe("a module is imported without secrets, and its first call says what is 
     ["Vercel", () => setVariables({ VERCEL: "1", AWS_LAMBDA_FUNCTION_NAME: "f" }), /Storage tab/],
     ["Lambda", () => setVariables({ AWS_LAMBDA_FUNCTION_NAME: "f" }), /function's configuration/],
     ["Next.js", () => setVariables({ NEXT_RUNTIME: "nodejs" }), /\.env\.local/],
-    ["SvelteKit", () => {}, /as the option env/],
+    ["SvelteKit", () => {}, /as the env option/],
     ["Deno", () => vi.stubGlobal("Deno", {}), /--allow-env/],
     [
       "Workers",

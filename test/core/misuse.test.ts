@@ -60,7 +60,7 @@ async function expectUnavailable(url: string, cause: string): Promise<void> {
 describe("misuse: credentials", () => {
   it.each([
     ["a wrong token", "of-another-database", /401.*token/],
-    ["a read-only token", "reader-token", /NOPERM.*use one with full access/],
+    ["a read-only token", "reader-token", /NOPERM.*grant full access/],
   ])("%s is unauthorized at the first request of each method, without a retry", async (_, token, text) => {
     const tokens = [{ name: "reader", token: "reader-token", access: "read-only" }] as const;
     const gateway = await startGateway({ port: 0, tokens });
@@ -79,7 +79,7 @@ describe("misuse: the URL", () => {
     ["another JSON API", '{"status":"ok","data":[]}'],
   ])("of %s is unavailable, and the error says that it is not the protocol", async (_, text) => {
     await using site = await serve((_, answer) => answer.end(text));
-    await expectUnavailable(site.url, "not the REST protocol's JSON");
+    await expectUnavailable(site.url, "wasn't a valid Redis REST reply");
   });
 
   it("of a missing page (404) is refused, without a retry", async () => {

@@ -132,6 +132,6 @@ onEveryEngine("a platform whose signals have no reason and whose fetch has no st
     const lease = await load().acquire(f.name(), { ttlMs: 500 });
     await new Promise((resolve) => lease.signal.addEventListener("abort", resolve));
     expect(lease.signal.reason).toMatchObject({ code: "lost", reason: "expired" });
-    expect(() => lease.signal.throwIfAborted()).toThrow(/is lost/);
+    expect(() => lease.signal.throwIfAborted()).toThrow(/was lost/);
   });
 });

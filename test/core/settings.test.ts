@@ -178,7 +178,7 @@ it("a client with a store of its own warns once that it does not read HOLDFAST_N
   expect(warn).not.toHaveBeenCalled();
   createOnce({ store });
   createOnce({ store });
-  expect(warn.mock.calls).toEqual([[expect.stringMatching(/HOLDFAST_NAMESPACE is set.*option namespace/)]]);
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/HOLDFAST_NAMESPACE is ignored.*namespace option/)]]);
 });
 
 describe("an error names the variable, and no secret", () => {
@@ -189,7 +189,7 @@ describe("an error names the variable, and no secret", () => {
     [
       "two databases with prefixes",
       { SHOP_KV_REST_API_URL: "https://a.example", CACHE_KV_REST_API_URL: "https://b.example" },
-      /CACHE_KV_REST_API_URL and SHOP_KV_REST_API_URL each name a database/,
+      /CACHE_KV_REST_API_URL and SHOP_KV_REST_API_URL each specify a database/,
     ],
     [
       "a prefix on the URL only",
@@ -209,7 +209,7 @@ describe("an error names the variable, and no secret", () => {
         KV_REST_API_URL: "http://127.0.0.1:1",
         KV_REST_API_TOKEN: "s3cret",
       },
-      /HOLDFAST_REDIS_URL and KV_REST_API_URL name different hosts/,
+      /HOLDFAST_REDIS_URL and KV_REST_API_URL point to different hosts/,
     ],
     ["a REST address under a name for TCP", { REDIS_URL: "https://a.example" }, /REDIS_URL, pass restStore/],
     [
@@ -229,7 +229,7 @@ describe("an error names the variable, and no secret", () => {
         UPSTASH_REDIS_URL: "http://127.0.0.1:1",
         UPSTASH_REDIS_TOKEN: "s3cret",
       },
-      /HOLDFAST_REDIS_URL and UPSTASH_REDIS_URL name different hosts/,
+      /HOLDFAST_REDIS_URL and UPSTASH_REDIS_URL point to different hosts/,
     ],
     ["only a lock service", { HOLDFAST_URL: "https://a.example" }, /HOLDFAST_URL, call createClient/],
     [
@@ -240,7 +240,7 @@ describe("an error names the variable, and no secret", () => {
     [
       "the TCP address of another one",
       rest("rediss://:s3cret@a.example"),
-      /Set UPSTASH_REDIS_REST_URL to the REST URL .*ioredisStore.* of holdfast\/redis/,
+      /Set UPSTASH_REDIS_REST_URL to the database's REST URL\. .*ioredisStore.* from holdfast\/redis/,
     ],
     ["an invalid namespace", { HOLDFAST_NAMESPACE: "feature/cart" }, /HOLDFAST_NAMESPACE must be 1 to 64/],
   ])("%s", async (_, env, message) => {
@@ -257,6 +257,6 @@ describe("an error names the variable, and no secret", () => {
       },
     );
     for (const env of [rest("rediss://:s3cret@a.example"), { REDIS_URL: "redis://a.example" }])
-      await expect(call(env)).rejects.toThrow(/^(?!.*ioredis).*(REST protocol|wrangler secret)/);
+      await expect(call(env)).rejects.toThrow(/^(?!.*ioredis).*(REST API|wrangler secret)/);
   });
 });

@@ -43,16 +43,16 @@ it.each<[text: RegExp, options: unknown]>([
   [/metadata .* 1024 characters/, { metadata: "x".repeat(1023) }],
   [/attemptId .* 8 to 128/, { attemptId: "short-7" }],
   [/within/, { within: {} }],
-  [/weight is an option of semaphores/, { weight: 2 }],
+  [/weight is only for semaphores/, { weight: 2 }],
   [/unknown option "timeout".*ttlMs.*renew.*signal/, { timeout: 1000 }],
-  [/options must be given as an object/, 5000],
+  [/options must be an object/, 5000],
 ])("P12 acquire rejects with %s", async (text, options) => {
   await expectMistake(() => locks.acquire("name", bad(options)), text);
 });
 
 it.each<[text: RegExp, call: () => Promise<unknown>]>([
   [/name must not be empty/, () => locks.acquire("")],
-  [/at most 512 UTF-16 units; this one has 514/, () => locks.acquire("\u{1f512}".repeat(257))],
+  [/at most 512 UTF-16 units, not 514/, () => locks.acquire("\u{1f512}".repeat(257))],
   [/name must be a string, not undefined/, () => locks.acquire(bad(undefined))],
   [/name must be a string, not symbol/, () => locks.inspect(bad(Symbol("a")))],
   [/tryAcquire .*waitMs/, () => locks.tryAcquire("name", bad({ waitMs: 5 }))],
@@ -63,7 +63,7 @@ it.each<[text: RegExp, call: () => Promise<unknown>]>([
   [/weight .* 1 to 3\b/, () => semaphore.acquire({ weight: 4 })],
   [/unknown forceRelease option "holder".*fence/, () => locks.forceRelease("name", bad({ holder: "a" }))],
   [/prefix .* 512/, () => locks.list({ prefix: "x".repeat(513) })],
-  [/cursor must be the one/, () => locks.list({ cursor: "name" })],
+  [/cursor must come from the previous page/, () => locks.list({ cursor: "name" })],
   [/limit .* 1 to 1000/, () => locks.list({ limit: 0 })],
   [/unknown list option "count".*limit/, () => locks.list(bad({ count: 5 }))],
   [/store/, () => survey(bad({}), "name")],
@@ -79,13 +79,13 @@ it.each<[text: RegExp, call: () => Promise<unknown>]>([
   [/unknown guarded write option "ex"/, () => guard.set("key", "value", bad({ fence: 1, ex: 5 }))],
   [/guarded key/, () => guard.set("", "value", { fence: 1 })],
   [/hash tag/, () => guard.set("a}b", "value", { fence: 1 })],
-  [/stores the fencing token of another/, () => guard.set("{a}:fence", "value", { fence: 1 })],
+  [/is reserved for another key's fencing token/, () => guard.set("{a}:fence", "value", { fence: 1 })],
 ])("P12 a call rejects with %s", async (text, call) => {
   await expectMistake(call, text);
 });
 
 it.each<[text: RegExp, call: () => unknown]>([
-  [/options must be given as an object/, () => locks.semaphore("name", bad(undefined))],
+  [/options must be an object/, () => locks.semaphore("name", bad(undefined))],
   [/permits must be a whole number/, () => locks.semaphore("name", bad({}))],
   [/unknown semaphore option "permit".*permits/, () => locks.semaphore("name", bad({ permit: 3 }))],
   [/permits .* 1 to 1000000/, () => locks.semaphore("name", { permits: 0 })],

@@ -32,7 +32,7 @@ describe("P12 createLocks", () => {
     ["a default out of range", { store, defaults: { ttlMs: 0 } }, /ttlMs .* 10 to 86400000/],
     ["a misspelled default", { store, defaults: { ttl: 1000 } }, /unknown default "ttl".*ttlMs/],
     ["an option without a default", { store, defaults: { metadata: 1 } }, /unknown default "metadata"/],
-    ["defaults that are not an object", { store, defaults: 30_000 }, /defaults must be given as an object/],
+    ["defaults that are not an object", { store, defaults: 30_000 }, /defaults must be an object/],
     [
       "conflicting defaults",
       { store, defaults: { ttlMs: 60_000, renew: { maxHoldMs: 1000 } } },
@@ -56,7 +56,7 @@ describe("P12 createLocks", () => {
 describe("P12 restStore", () => {
   const bad: [what: string, options: unknown, text: RegExp][] = [
     ["a url that is no string", { ...rest, url: 6379 }, /url must be a string/],
-    ["variables beside a url", { ...rest, env: {} }, /url and token, or env, not both/],
+    ["variables beside a url", { ...rest, env: {} }, /don't combine env with url or token/],
     ["http to Upstash", { ...rest, url: "HTTP://EU1-db.Upstash.io:80/" }, /https:.*unencrypted/],
     ["a host without a protocol", { ...rest, url: "example.upstash.io" }, /url .*https:/],
     ["the TCP url", { ...rest, url: "rediss://example.upstash.io:6379" }, /to https:\/\/example.upstash.io,/],
@@ -100,17 +100,17 @@ describe("P12 restStore", () => {
 });
 
 const clients: [string, () => unknown, string][] = [
-  ["ioredis", () => new Redis({ lazyConnect: true }), "ioredisStore(client) of holdfast/redis"],
+  ["ioredis", () => new Redis({ lazyConnect: true }), "ioredisStore(client) from holdfast/redis"],
   [
     "a Cluster of ioredis",
     () => new Cluster([], { lazyConnect: true }),
-    "ioredisStore(client) of holdfast/redis",
+    "ioredisStore(client) from holdfast/redis",
   ],
-  ["node-redis", () => createClient(), "nodeRedisStore(client) of holdfast/redis"],
+  ["node-redis", () => createClient(), "nodeRedisStore(client) from holdfast/redis"],
   [
     "@upstash/redis",
     () => new UpstashRedis({ url: "https://db.upstash.io", token: "token" }),
-    "upstashStore(client) of holdfast/upstash",
+    "upstashStore(client) from holdfast/upstash",
   ],
 ];
 
@@ -133,5 +133,5 @@ describe.each(clients)("P12 a client of %s in the wrong place", (_, makeClient, 
 
 it.each(calls)("P12 %s tells a test what to use instead of its fake client", (_, call) => {
   const fake = { set: async () => "OK", eval: async () => 1 };
-  expectThrownMistake(() => call(fake as never), /memoryStore\(\) of holdfast\/memory/);
+  expectThrownMistake(() => call(fake as never), /memoryStore\(\) from holdfast\/memory/);
 });

@@ -43,7 +43,7 @@ test.each([
     });
   };
   const client = createClient({ ...options, fetch, timeoutMs: 20, retry: { retries: 0 } });
-  const why = failsAtOnce ? "does not allow requests from https://app.example" : "did not answer";
+  const why = failsAtOnce ? "does not allow requests from https://app.example" : "didn't respond";
   await expect(client.inspect("a")).rejects.toThrow(why);
   expect(checks).toBe(failsAtOnce ? 1 : 0);
 });

@@ -172,7 +172,7 @@ it("a call of a page that has been left ends with its signal or its waitMs", asy
   await vi.advanceTimersByTimeAsync(0);
   expect(errors).toEqual(["no longer wanted"]);
   await vi.advanceTimersByTimeAsync(450);
-  expect(errors[1]).toMatchObject({ code: "unavailable", message: expect.stringContaining("has been left") });
+  expect(errors[1]).toMatchObject({ code: "unavailable", message: expect.stringContaining("user left the page") });
   expect(sent.filter(({ path }) => path.endsWith("/acquire"))).toEqual([]);
 });
 
@@ -185,7 +185,7 @@ it("the client of a removed frame refuses a call at once, since its timers no lo
   client.acquire("a").catch(onError);
   await vi.advanceTimersByTimeAsync(0);
   expect(onError.mock.lastCall).toMatchObject([
-    { code: "invalid-argument", message: expect.stringContaining("page of this client is gone") },
+    { code: "invalid-argument", message: expect.stringContaining("this client's page was removed") },
   ]);
 });
 

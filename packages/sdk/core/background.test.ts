@@ -24,7 +24,7 @@ describe("in a Worker", () => {
   it("tells the user of a class without that option where it goes", () => {
     createBackground("Padlock", undefined)(Promise.resolve());
     expect(warn.mock.calls).toEqual([
-      [expect.stringMatching(/Give Padlock locks.*createLocks\({ env, waitUntil/)],
+      [expect.stringMatching(/Replace Padlock's Redis client.*createLocks\({ env, waitUntil/)],
     ]);
   });
 

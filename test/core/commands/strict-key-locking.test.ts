@@ -62,7 +62,7 @@ onEveryEngine("under key locking, scripts use only the keys that they name", (fi
     await (await locks.acquire(name)).release();
     const isAcquire = (commands: readonly (readonly string[])[]) => commands[0]?.includes("wait") === true;
     network.fail({ action: "drop-reply", times: Number.POSITIVE_INFINITY, when: isAcquire });
-    await expect(locks.acquire(name, { waitMs: 300, ttlMs: 60_000 })).rejects.toThrow("did not answer");
+    await expect(locks.acquire(name, { waitMs: 300, ttlMs: 60_000 })).rejects.toThrow("didn't respond");
     await eventually(async () => (await fixture.client().locks.inspect(name)).held, false);
     expect(refused()).toBe(0);
   });

@@ -109,9 +109,9 @@ it("ends when a majority is impossible, and says of each node why", async () => 
     {},
   ];
   await expect(take(nodes)).rejects.toThrow(
-    "fewer than 3 of the 5 nodes of the quorum voted in time. node-1, node-3: new or restarted, and able to vote in 41 s at " +
-      "the earliest (to initialize a new quorum, call foundQuorum once, with the namespace of the locks); node-2: restarted, " +
-      "and able to vote once a majority of the nodes answers that kept their data.",
+    "fewer than 3 of the 5 quorum nodes voted in time. node-1, node-3: new or restarted, and can't vote for at least 41 s " +
+      "(to initialize a new quorum, call foundQuorum once with your locks' namespace); node-2: restarted, " +
+      "and can't vote until a majority of nodes respond with their data intact.",
   );
 });
 

@@ -25,13 +25,13 @@ describe("invalid quorums", () => {
     ["no array", undefined, {}, "an array of 3 to 9 stores"],
     ["two stores", [one, untouched()], {}, "an array of 3 to 9 stores"],
     ["ten stores", Array.from({ length: 10 }, untouched), {}, "an array of 3 to 9 stores"],
-    ["no store", [one, untouched(), {}], {}, "node-3 is not a store, such as restStore({ url, token })"],
-    ["an undefined store", [one, undefined, untouched()], {}, "node-2 is not a store"],
+    ["no store", [one, untouched(), {}], {}, "node-3 must be a store, such as restStore({ url, token })"],
+    ["an undefined store", [one, undefined, untouched()], {}, "node-2 must be a store"],
     [
       "a store that is listed twice",
       [one, untouched(), one],
       {},
-      "node-3 is a store that is already in the list",
+      "node-3 is a duplicate store",
     ],
     ["a quorum", [quorumStore(three()), untouched(), untouched()], {}, "node-1 is itself a quorum"],
     ["a cluster", [one, untouched(), { ...untouched(), slotOf: () => 1 }], {}, "node-3 is a Redis Cluster"],
@@ -43,18 +43,18 @@ describe("invalid quorums", () => {
     ["driftFactor", three(), { driftFactor: Number.NaN }, "driftFactor must be"],
     ["writeBack", three(), { writeBack: "yes" }, "writeBack must be true or false"],
     ["restarts", three(), { restarts: "maybe" }, 'restarts must be "lossy" or "durable"'],
-    ["labels", three(), { labels: ["a", "b"] }, "labels must be unique, one for each node"],
-    ["labels", three(), { labels: ["a", "b", "a"] }, "labels must be unique, one for each node"],
-    ["labels", three(), { labels: ["a", "b", "c d"] }, "labels must be unique, one for each node"],
+    ["labels", three(), { labels: ["a", "b"] }, "labels must be unique, one per node"],
+    ["labels", three(), { labels: ["a", "b", "a"] }, "labels must be unique, one per node"],
+    ["labels", three(), { labels: ["a", "b", "c d"] }, "labels must be unique, one per node"],
     ["membership", three(), { membership: "{}" }, "namespace must be"],
     ["waitUntil", three(), { waitUntil: 1 }, "waitUntil must be a function"],
-    ["clock", three(), { clock: {} }, "clock must have a function"],
+    ["clock", three(), { clock: {} }, "clock must have a now() method"],
   ])("quorumStore refuses %s", (_, nodes, options, text) => {
     expect(() => quorumStore(nodes as never, options as never)).toThrow(refused(text));
   });
 
   it("foundQuorum refuses the same", async () => {
-    await expect(foundQuorum([one, one, one])).rejects.toEqual(refused("already in the list"));
+    await expect(foundQuorum([one, one, one])).rejects.toEqual(refused("duplicate store"));
     await expect(foundQuorum(three(), { namespace: "{}" })).rejects.toEqual(refused("namespace"));
     await expect(foundQuorum(three(), { maxTtlMs: 5 } as never)).rejects.toEqual(
       refused("unknown foundQuorum option"),
@@ -74,11 +74,11 @@ describe("misuse of a quorum", () => {
     ["latches", () => locks.latch("a", { count: 2 }).countDown(), locksOnly],
     ["a limit for the queue", () => locks.acquire("a", { maxWaiters: 3 }), "a quorum has no queue"],
     ["stealing", () => locks.acquire("a", { steal: true, waitMs: 0 }), "a quorum cannot steal a lock"],
-    ["a TTL above maxTtlMs", () => locks.acquire("a", { ttlMs: 60_001 }), "at most the quorum's maxTtlMs"],
+    ["a TTL above maxTtlMs", () => locks.acquire("a", { ttlMs: 60_001 }), "must not exceed the quorum's maxTtlMs"],
     [
       "a TTL and lock-delay above maxTtlMs together",
       () => locks.acquire("a", { ttlMs: 50_000, lockDelayMs: 10_001 }),
-      "ttlMs and lockDelayMs together may be at most",
+      "ttlMs plus lockDelayMs must not exceed",
     ],
     ["an invalid namespace for health", () => store.health("{}"), "namespace must be"],
     [
@@ -95,7 +95,7 @@ describe("misuse of a quorum", () => {
     ["createOnce", () => createOnce({ store })],
     ["createCron", () => createCron({ store })],
   ])("%s refuses a quorum, since it stores values", (maker, make) => {
-    expect(make).toThrow(refused(`${maker} keeps values`));
+    expect(make).toThrow(refused(`${maker} stores values`));
   });
 
   it("an error that is not from this library reaches the caller unchanged if a majority of the stores throws it", async () => {

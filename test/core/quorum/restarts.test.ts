@@ -49,7 +49,7 @@ onNodes("a node that lost its data", 3, (f) => {
     networks[1]?.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY });
     await expect(locks.tryAcquire(f.name())).rejects.toMatchObject({
       code: "unavailable",
-      message: expect.stringMatching(/node-1: new or restarted.*in 60 s.*; node-2: no answer/),
+      message: expect.stringMatching(/node-1: new or restarted.*for at least 60 s.*; node-2: no response/),
     });
     await foundQuorum(f.client().stores);
     await (await f.client().locks.acquire(f.name())).release();
@@ -83,7 +83,7 @@ onNodes("a node that lost its data", 3, (f) => {
   it("a database that is listed as two nodes is refused", async () => {
     const stores = [0, 1, 1].map((i) => restStore({ url: f.nodes[i]?.gateway.url ?? "", token: TOKEN }));
     await expect(foundQuorum(stores, { namespace: "doubled" })).rejects.toThrow(
-      "node-2 and node-3 of the quorum are the same database",
+      "node-2 and node-3 are the same database",
     );
     // The third node is unreachable, so the two entries for the same database would form a majority.
     const away = () => Promise.reject(new TypeError("fetch failed"));
@@ -93,7 +93,7 @@ onNodes("a node that lost its data", 3, (f) => {
     await expect(locks.tryAcquire(f.name())).rejects.toMatchObject({
       code: "invalid-argument",
       message: expect.stringContaining(
-        "node-2 and node-3 of the quorum are the same database; each node needs its own.",
+        "node-2 and node-3 are the same database; each quorum node needs its own.",
       ),
     });
   });

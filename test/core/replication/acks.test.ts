@@ -15,7 +15,7 @@ const acks = (replicas: number, more: Partial<AcksOptions> = {}): { acks: AcksOp
 const tooFew = (acknowledged: number, wanted: number) => ({
   code: "unavailable",
   message: expect.stringContaining(
-    `${acknowledged} of ${wanted} replicas had the write within ${WAITED_MS} ms`,
+    `${acknowledged} of ${wanted} replicas got the write within ${WAITED_MS} ms`,
   ),
 });
 const told = (events: Client["events"]) => events.filter(({ type }) => type === "under-replicated");

@@ -28,7 +28,7 @@ onRealEngine("the error of a wait that times out", (f) => {
     const ahead = [1, 2].map(() => locks.request(name, () => {}));
     await vi.waitFor(async () => expect((await locks.inspect(name)).waiting).toBe(2));
     const message = await messageOf(f.client().locks.acquire(name, { waitMs: 300 }));
-    expect(message).toContain("at position 3 of the queue, with 2 waiters ahead");
+    expect(message).toContain("at queue position 3, with 2 waiters ahead");
     await lease.release();
     await Promise.all(ahead);
   });
@@ -42,7 +42,7 @@ onRealEngine("the error of a wait that times out", (f) => {
     expect(own).not.toMatch(/re-entry|within/);
     await using _ = await locks.acquire(name);
     const others = await messageOf(f.client().locks.acquire(name, { waitMs: 300 }));
-    expect(others).toMatch(/Wait longer \(waitMs\), or treat it as busy\./);
+    expect(others).toMatch(/Wait longer \(waitMs\), or treat the lock as busy\./);
   });
 
   it("advises a longer wait to callers that merely share a client", async () => {

@@ -64,7 +64,7 @@ describe("acks", () => {
     [twoFiles, "3", 0, "0 of 3 append-only files"],
   ])("%j, answered %j: %d are too few", async (acks, result, acknowledged, text) => {
     const { run, sent, notices } = storeOver(acks, [GRANTED, { result }]);
-    const message = expect.stringContaining(`${text} had the write within 300 ms`);
+    const message = expect.stringContaining(`${text} got the write within 300 ms`);
     expect(await run()).toMatchObject({ error: { name: "HoldfastError", code: "unavailable", message } });
     expect(notices).toEqual([{ type: "under-replicated", acknowledged, wanted: acks.fsync ? 3 : 2 }]);
     expect(sent, "nothing to repeat").toHaveLength(1);
@@ -120,7 +120,7 @@ describe("acks", () => {
   const ids = (...connections: number[]) => connections.map((result) => ({ result }));
   it.each([
     ["unauthorized", "client|id", [[denied, denied]]],
-    ["refused", "several connections", [ids(5, 5), ids(5, 6)]],
+    ["refused", "multiple connections", [ids(5, 5), ids(5, 6)]],
   ])("needs a single connection, and checks that first: %s, %s", async (code, text, answers) => {
     const fetch = vi.fn(async () => Response.json(answers[fetch.mock.calls.length - 1]));
     const store = restStore({ url: "https://store.invalid/db", token: "token", fetch, acks: two });
@@ -140,7 +140,7 @@ describe("acks", () => {
     [{ ...two, onTooFew: "ignore" }, "acks.onTooFew"],
     [{ ...two, fsync: "yes" }, "acks.fsync"],
     [{ ...two, quorum: 2 }, 'unknown acks option "quorum"'],
-    [null, "acks options must be given as an object"],
+    [null, "acks options must be an object"],
   ])("P12 %j is refused at once", (acks, text) => {
     const options = { url: "https://store.invalid", token: "token", acks: acks as AcksOptions };
     expect(() => restStore(options)).toThrow(

@@ -5,7 +5,7 @@ it("names the option env in a Deno without process, unless it was given", () => 
   vi.stubGlobal("Deno", {}).stubGlobal("process", undefined);
   const [without, given] = [undefined, {}].map((env) => foundNoDatabase("createOnce", env).message);
   vi.unstubAllGlobals();
-  expect(without).toContain("Deno.env.toObject() as the option env");
+  expect(without).toContain("Deno.env.toObject() as the env option");
   expect(without).not.toContain("not set");
   expect(given).toContain("not set");
 });

@@ -19,15 +19,15 @@ const LINES: [string, string, string][] = [
   ["OOM command not allowed when used memory > 'maxmemory'.", "refused", "(OOM): the database is out of"],
   ["NOREPLICAS Not enough good replicas to write.", "refused", "too few replicas"],
   ["MISCONF Redis is configured to save RDB snapshots", "refused", "cannot persist"],
-  ["ERR DB capacity quota exceeded", "refused", "out of memory"],
+  ["ERR DB capacity quota exceeded", "refused", "storage is full"],
 ];
 
 describe("serverError", () => {
   it.each([
     ["NOAUTH Authentication required.", "unauthorized", "check the token"],
     ["Unauthorized: invalid token", "unauthorized", "check the token"],
-    ["ERR max requests limit exceeded. Limit: 500000, Usage: 500000.", "refused", "no requests left"],
-    ["ERR max daily request limit exceeded. Limit: 10000", "refused", "no requests left"],
+    ["ERR max requests limit exceeded. Limit: 500000, Usage: 500000.", "refused", "quota is exhausted"],
+    ["ERR max daily request limit exceeded. Limit: 10000", "refused", "quota is exhausted"],
     ["ERR max request size exceeded. Limit: 10485760 bytes", "refused", "send or read less"],
     ["ERR unknown command 'EVALSHA'", "refused", "allows EVAL"],
     ["ERR Command is not available: 'EVAL'.", "refused", "allows EVAL"],
@@ -58,26 +58,26 @@ describe("serverError", () => {
   });
 
   it.each([
-    ["NOPERM this user has no permissions to run the 'evalsha' command", "no right to evalsha;"],
-    ["NOPERM User app has no permissions to run the 'client|id' command", "no right to client|id;"],
-    ["NOPERM this user has no permissions to access one of the keys used as arguments", "no right to a key;"],
-    ["NOPERM User app has no permissions to access the 'secret command channel' key", "no right to a key;"],
-    ["NOPERM User app has no permissions to access the 'secret key' channel", "no right to a channel;"],
-    ["ERR The user executing the script can't run this command or subcommand", "no right to a command;"],
+    ["NOPERM this user has no permissions to run the 'evalsha' command", "isn't allowed to use evalsha;"],
+    ["NOPERM User app has no permissions to run the 'client|id' command", "isn't allowed to use client|id;"],
+    ["NOPERM this user has no permissions to access one of the keys used as arguments", "isn't allowed to use a key;"],
+    ["NOPERM User app has no permissions to access the 'secret command channel' key", "isn't allowed to use a key;"],
+    ["NOPERM User app has no permissions to access the 'secret key' channel", "isn't allowed to use a channel;"],
+    ["ERR The user executing the script can't run this command or subcommand", "isn't allowed to use a command;"],
     [
       "ERR Error running script (call to f_1f): @user_script:1: The user executing the script can't access at least one of the keys mentioned in the command arguments",
-      "no right to a key;",
+      "isn't allowed to use a key;",
     ],
     [
       "ERR The user executing the script can't publish to the channel mentioned in the command script: 1f",
-      "no right to a channel;",
+      "isn't allowed to use a channel;",
     ],
-    ["ERR ACL failure in script: User app has no permissions to run the 'publish' command", "to publish;"],
+    ["ERR ACL failure in script: User app has no permissions to run the 'publish' command", "to use publish;"],
     ["ERR ACL failure in script: User app has no permissions to access the 'secret' channel", "a channel;"],
   ])("%s names the missing right, but no key or channel", (line, text) => {
     const error = serverError("acquire", line);
     expect(error).toMatchObject({ code: "unauthorized" });
-    expect(error.message).toMatch(/\(NOPERM\): the token or user has no right to /);
+    expect(error.message).toMatch(/\(NOPERM\): the token or user isn't allowed to use /);
     expect(error.message).toContain(text);
     expect(error.message).not.toContain("secret");
   });

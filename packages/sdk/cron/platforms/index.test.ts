@@ -98,8 +98,8 @@ it("fromQStash returns the schedule and the message", () => {
   const scheduled = request({ ...id, "upstash-schedule-id": "scd_1" });
   expect(fromQStash(scheduled, "report")).toEqual({ job: "scd_1", occurrence: "msg_1" });
   expect(fromQStash(request(id), "report")).toEqual({ job: "report", occurrence: "msg_1" });
-  expect(() => fromQStash(request(id))).toThrow(/name the job/);
-  expect(() => fromQStash(request({}), "report")).toThrow(/is this a request of QStash/);
+  expect(() => fromQStash(request(id))).toThrow(/pass a job name/);
+  expect(() => fromQStash(request({}), "report")).toThrow(/is this request from QStash/);
 });
 
 it("fromDeno names a separate job for each branch of Deno Deploy", () => {

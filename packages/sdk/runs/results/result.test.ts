@@ -34,6 +34,6 @@ it.each([FIRST_NOTATION, WHOLE_NOTATION])(
   "refuses too many bytes by their number, without reading them",
   (notation) => {
     const bytes = new Uint8Array(200_000_000);
-    expect(encodeResult({ bytes }, 1_000_000, notation).refusal).toContain("more than 1000000");
+    expect(encodeResult({ bytes }, 1_000_000, notation).refusal).toContain("exceeds 1000000");
   },
 );

@@ -161,8 +161,8 @@ onEveryEngine("transaction", (fixture) => {
   describe("P12 refuses", () => {
     const MISTAKES: [string, unknown, string][] = [
       ["one command that is not in a list", ["GET", "a"], "each an array"],
-      ["a command in one string", [["GET a"]], "each argument on its own"],
-      ["a command without declared keys", [["flushall"]], "FLUSHALL, which a transaction cannot run"],
+      ["a command in one string", [["GET a"]], "each argument as a separate element"],
+      ["a command without declared keys", [["flushall"]], "FLUSHALL, which isn't supported"],
       ["too few arguments", [["SMISMEMBER", "a"]], "has 1 arguments, but needs 2 or more"],
       ["too many arguments", [["GET", "a", "b"]], "has 2 arguments, but needs 1."],
       ["more arguments than Lua can pass", [["MGET", ...Array(1000).fill("a")]], "more than 999"],
@@ -175,7 +175,7 @@ onEveryEngine("transaction", (fixture) => {
     ];
     const refusal = (text: string) => ({ code: "invalid-argument", message: expect.stringContaining(text) });
 
-    it.each([...MISTAKES, ["a write", [["INCR", "a"]], "which writes"]])(
+    it.each([...MISTAKES, ["a write", [["INCR", "a"]], "a write command"]])(
       "in the reads, before any request: %s",
       async (_, reads, text) => {
         const { locks, network } = fixture.client();
@@ -188,11 +188,11 @@ onEveryEngine("transaction", (fixture) => {
       ...MISTAKES,
       ["half a pair", [["HSET", "a", "b", 1, "c"]], "last pair"],
       ["a price with cents", [["HINCRBY", "a", "funds", -19.99]], "argument 3 of write 2"],
-      ["an amount as text", [["DECRBY", "a", "0.5"]], "must be a whole number"],
-      ["a fraction of a second", [["EXPIRE", "a", 1.5]], "must be a whole number"],
-      ["a TTL that has run out", [["SET", "a", "b", "EX", 0]], "must be a whole number, 1 or more"],
+      ["an amount as text", [["DECRBY", "a", "0.5"]], "must be a 64-bit integer"],
+      ["a fraction of a second", [["EXPIRE", "a", 1.5]], "must be a 64-bit integer"],
+      ["a TTL that has run out", [["SET", "a", "b", "EX", 0]], "must be an integer, 1 or greater"],
       ["options that exclude each other", [["SET", "a", "b", "nx", "XX"]], "cannot have both NX and XX"],
-      ["a TTL without its option", [["SET", "a", "b", 60]], "is not an option of that command"],
+      ["a TTL without its option", [["SET", "a", "b", 60]], "is not a valid option"],
       ["the same as an option of SET", [["SET", "ex", "px", "NX", "ex", 1.5]], "argument 5 of write 2"],
     ])("in the writes, before any of them runs: %s", async (_, writes, text) => {
       const key = fixture.name();
@@ -204,8 +204,8 @@ onEveryEngine("transaction", (fixture) => {
     it.each([
       [[[], [], () => {}], "1 to 50 names"],
       [["a", () => {}], "third argument"],
-      [["a", [], () => {}, { attemptId: "a".repeat(20) }], "no attemptId"],
-      [[["a", "b"], [], () => {}, { steal: true }], "several locks"],
+      [["a", [], () => {}, { attemptId: "a".repeat(20) }], "doesn't support attemptId"],
+      [[["a", "b"], [], () => {}, { steal: true }], "multiple locks"],
     ])("other arguments that cannot work: %j", async (args, text) => {
       const call = fixture.client().locks.transaction(...(args as Parameters<Locks["transaction"]>));
       await expect(call).rejects.toMatchObject(refusal(text));
@@ -220,7 +220,7 @@ onEveryEngine("transaction", (fixture) => {
         createClient({ url: "http://127.0.0.1:1", token: TOKEN, fetch }),
       ])
         await expect(locks.transaction("a", [], () => {})).rejects.toMatchObject(
-          refusal("one Redis database"),
+          refusal("a single Redis database"),
         );
       expect(fetch).not.toHaveBeenCalled();
     });
@@ -253,6 +253,6 @@ onEveryEngine("transaction", (fixture) => {
   ] as const)("knows the keys of %s, which is a %s", (command, kind) => {
     const words = command.split(" ");
     expect(parseBatch(kind, [words]).keys).toEqual(command.match(/k\d/g));
-    if (kind === "write") expect(() => parseBatch("read", [words])).toThrow("which writes");
+    if (kind === "write") expect(() => parseBatch("read", [words])).toThrow("a write command");
   });
 });

@@ -205,7 +205,7 @@ onEveryEngine("update", (fixture) => {
       await expect(createLocks({ store: quorumStore(nodes) }).update("key", increment)).rejects.toMatchObject(
         {
           code: "invalid-argument",
-          message: expect.stringContaining("one database"),
+          message: expect.stringContaining("a single database"),
         },
       );
       expect(fetch).not.toHaveBeenCalled();
