@@ -33,7 +33,7 @@ const utf16 = (text: string) => Buffer.from(text, "utf16le");
 it("a file has a connection under the names without REST only if the address is for HTTP", async () => {
   const lines = (address: string) => `UPSTASH_REDIS_URL=${address}\nUPSTASH_REDIS_TOKEN=s3cret\n`;
   expect(await read(lines(url), ["UPSTASH_REDIS_URL"])).toEqual([url]);
-  await expect(read(lines("rediss://eu1.upstash.io"))).rejects.toThrow("contains no connection");
+  await expect(read(lines("rediss://eu1.upstash.io"))).rejects.toThrow("contains no connection settings");
 });
 
 describe("a connection file accepts the same variable names as the SDK", () => {
@@ -138,14 +138,14 @@ it.each([
   [
     "another encoding in the middle",
     Buffer.from(`${URL}=${url}\n${TOKEN}=s3crét\n`, "latin1"),
-    /is not UTF-8/,
+    /is not valid UTF-8/,
   ],
   [
     "a URL without TLS",
     `${URL}=http://eu1.upstash.io\n${TOKEN}=s3cret\n`,
-    /unencrypted\. Begin it with https:/,
+    /unencrypted\. Use a URL that starts with https:/,
   ],
-  ["a Redis URL without TLS", "HOLDFAST_REDIS_URL=redis://:s3cret@eu1.upstash.io\n", /Begin it with rediss:/],
+  ["a Redis URL without TLS", "HOLDFAST_REDIS_URL=redis://:s3cret@eu1.upstash.io\n", /Use a URL that starts with rediss:/],
   ["a semicolon", `${URL}=${url};\n${TOKEN}=s3cret\n`, /UPSTASH_REDIS_REST_URL contains ";"/],
 ])("the error names the cause, but no secret: %s", async (_what, bytes, message) => {
   const error = await read(bytes).catch((thrown: Error) => thrown);

@@ -31,13 +31,13 @@ onRealEngine("the connection of the command line", (fixture) => {
     expect((await cli.run(["ls"], { env })).out).toContain("mutex");
     expect(await run({ HOLDFAST_REDIS_URL: redis.url.replace("//", "//ann:secret@") })).toMatchObject({
       code: 77,
-      err: "holdfast: HOLDFAST_REDIS_URL: check its user and password (WRONGPASS).\n",
+      err: "holdfast: HOLDFAST_REDIS_URL: check the username and password (WRONGPASS).\n",
     });
     await redis.stop();
     // Vercel's variables may belong to another database.
     expect(await run({ ...vercel(), ...env })).toMatchObject({
       code: 69,
-      err: "holdfast: the Redis of HOLDFAST_REDIS_URL cannot be reached (ECONNREFUSED).\n",
+      err: "holdfast: the Redis server at HOLDFAST_REDIS_URL cannot be reached (ECONNREFUSED).\n",
     });
   });
 
@@ -62,7 +62,7 @@ onRealEngine("the connection of the command line", (fixture) => {
       "another protocol",
       { UPSTASH_REDIS_REST_URL: "redis://localhost" },
       64,
-      /^holdfast: UPSTASH_REDIS_REST_URL must begin with https:\/\/\. Put an address for TCP into HOLDFAST_REDIS_URL\.\n$/,
+      /^holdfast: UPSTASH_REDIS_REST_URL must start with https:\/\/\. For a TCP \(redis:\/\/\) URL, use HOLDFAST_REDIS_URL\.\n$/,
     ],
     [
       "an unclosed quote",
@@ -100,14 +100,14 @@ onRealEngine("the connection of the command line", (fixture) => {
     });
 
     it.each([
-      ["a proxy that does not answer", "HTTP_PROXY", {}, "Requests go through the proxy of HTTP_PROXY"],
+      ["a proxy that does not answer", "HTTP_PROXY", {}, "Requests go through the proxy set in HTTP_PROXY"],
       [
         "a version of Node that cannot use it",
         "HTTPS_PROXY",
         {
           NODE_OPTIONS: `--import=data:text/javascript,import(${encodeURIComponent("'node:http'")}).then(h=>{delete(h.default.setGlobalProxyFromEnv)})`,
         },
-        "does not use this proxy. Node 24.14 and newer do",
+        "ignores it. Use Node 24.14 or newer",
       ],
     ])("the error names %s", async (_what, variable, env, text) => {
       const unused = `http://127.0.0.1:${await freePort()}`;

@@ -54,7 +54,7 @@ onRealEngine("holdfast doctor over REST", (f) => {
       keysLeft: 0,
       database: { over: "REST", host: "this machine" },
     });
-    expect(checks.connection?.found).toMatch(/^(Redis|Valkey) \d+\.\d+\.\d+, [\d.]+ ms away$/);
+    expect(checks.connection?.found).toMatch(/^(Redis|Valkey) \d+\.\d+\.\d+, [\d.]+ ms round trip$/);
     expect(checks["read-regions"]?.cure).toContain("upstashStore(redis)");
     const { freeRequests, handOverRequests } = checks["hand-over"]?.data ?? {};
     // On a busy machine, one round may need an extra request.
@@ -158,7 +158,7 @@ describe("holdfast doctor with problems", () => {
     });
     expect((await examine({ rest: gateway.url, token: "reader-token" })).checks).toMatchObject({
       connection: { status: "fine" },
-      scripts: { status: "not-allowed", cure: "Allow the user +eval." },
+      scripts: { status: "not-allowed", cure: "Add +eval to the Redis user's ACL." },
     });
     expect((await examine({ rest: gateway.url })).checks["request-size"]).toMatchObject({
       status: "problem",
@@ -208,7 +208,7 @@ describe("holdfast doctor with problems", () => {
     far.delayMs = 150;
     const { report, checks } = await examine({ rest: `http://127.0.0.1:${far.port}` });
     expect(checks["hand-over"]?.status).toBe("fine");
-    expect(checks.connection?.cure).toMatch(/^Each lock takes two requests: \d+ ms from here.* region/);
+    expect(checks.connection?.cure).toMatch(/^Each lock needs two requests, which take \d+ ms from this machine.* region/);
     expect(report.ok).toBe(true);
   });
 
@@ -283,7 +283,7 @@ describe.skipIf(redisServerPath() === null && !process.env.CI)("holdfast doctor 
       },
     ],
     ["elsewhere", { commands: { status: "not-allowed", cure: expect.stringContaining('"~holdfast:*"') } }],
-    ["partly", { commands: { status: "not-allowed", cure: "Allow the user +hset +zadd." } }],
+    ["partly", { commands: { status: "not-allowed", cure: "Add +hset +zadd to the Redis user's ACL." } }],
   ])("missing rights of a user are reported: %s", async (user, found) => {
     expect((await as(user)).checks).toMatchObject(found);
   });

@@ -71,8 +71,8 @@ describe("ends", () => {
   });
 
   test.each([
-    [["--port", "abc"], /--port .* 'abc' is invalid. It is not a number/],
-    [["--port", "70000"], /port: a whole number from 0 to 65535/],
+    [["--port", "abc"], /--port .* 'abc' is invalid. Expected a non-negative integer/],
+    [["--port", "70000"], /port: must be an integer from 0 to 65535/],
     [["--nope"], /--nope/],
     [["--redis", "http://x"], /redis:\/\/ or rediss:\/\//],
   ])("with 1 for %j", async (args, message) => {

@@ -102,7 +102,7 @@ it.each([
 });
 
 it.each<[string, Record<string, string>, RegExp]>([
-  ["no package", {}, /Install the package holdfast in this folder first/],
+  ["no package", {}, /Install the holdfast package in this directory first/],
   ["a broken package.json", { "package.json": "{" }, /not valid JSON/],
   [
     "another Worker",

@@ -125,7 +125,7 @@ onRealEngine("holdfast ls, inspect, break, history", (fixture) => {
     const unasked = await cli.run(["break", name, "--reason", "gone"]);
     expect(unasked).toMatchObject({
       code: 64,
-      err: "holdfast: There is no terminal to ask for confirmation: pass --yes.\n",
+      err: "holdfast: Can't ask for confirmation without a terminal. Pass --yes to skip the prompt.\n",
     });
     const breaks = async (chosen: number) =>
       JSON.parse(

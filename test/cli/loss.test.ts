@@ -24,7 +24,7 @@ onRealEngine("holdfast lock and a lost lock", (fixture) => {
       const { code, out, err } = await held.ended;
       expect(Number(sign.exec(out)?.[1])).toBeLessThan(next.fence / 1000);
       expect(code).toBe(LOST);
-      expect(err).toContain("the lock was lost; the command ended with");
+      expect(err).toContain("the lock was lost; the command exited with code");
       await next.release();
     });
   });
@@ -55,6 +55,6 @@ onRealEngine("holdfast lock and a lost lock", (fixture) => {
     held.child.stdin?.end();
     const { code, err } = await held.ended;
     expect(code).toBe(4);
-    expect(err).toMatch(/^holdfast: the lock could not be released; it is free in \S+ at the latest\.\n$/);
+    expect(err).toMatch(/^holdfast: the lock could not be released; it will expire within \S+\.\n$/);
   });
 });

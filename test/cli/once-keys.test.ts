@@ -157,10 +157,10 @@ it("a request is found if wrappers are nested", async () => {
 it.each([
   [["inspect"], "either a name or --request"],
   [["inspect", "name", "--request", "key"], "either a name or --request"],
-  [["inspect", "--request", "key"], "caller on standard input"],
+  [["inspect", "--request", "key"], "stdin is empty. To identify the caller"],
   [[...FORGET, "key", "name"], "exactly one"],
   [[...FORGET, "x".repeat(401)], "1 to 400"],
-  [["break", "--reason", "why", "--forget", "key"], "pass --yes"],
+  [["break", "--reason", "why", "--forget", "key"], "Pass --yes"],
 ])("wrong arguments are refused without a connection (%#)", async (args, message) => {
   const { child, ended } = cli.start(args);
   child.stdin?.end();

@@ -66,19 +66,19 @@ onRealEngine("holdfast run", (fixture) => {
     expect(await start()).toMatchObject({
       code: 3,
       out: "ran\n",
-      err: "holdfast: the command ended with 3.\n",
+      err: "holdfast: the command exited with code 3.\n",
     });
     expect((await start()).code).toBe(3);
     const third = await start();
     expect(third).toMatchObject({ code: GAVE_UP, out: "" });
     expect(third.err).toContain(
-      "the 2 attempts are used up; a start with --force or more --attempts tries it again",
+      "the attempt limit (2) was reached; to try again, use --force or raise --attempts",
     );
     expect(await cli.run([...run(job), "--attempts", "3", "--", "echo", "again"])).toMatchObject({
       code: 0,
       out: "again\n",
     });
-    const error = expect.stringContaining("the command ended with 3");
+    const error = expect.stringContaining("the command exited with code 3");
     expect((await ran(job)).filter(({ state }) => state === "failed")).toEqual([
       { state: "failed", attempt: 2, error },
       { state: "failed", attempt: 1, error },
@@ -135,7 +135,7 @@ onRealEngine("holdfast run", (fixture) => {
   it("--at-most stops it", async () => {
     const { code, err } = await cli.run([...run(fixture.name()), "--at-most", "3s", "--", "sleep", "30"]);
     expect(code).toBe(75);
-    expect(err).toContain("the run was stopped; the command ended with 143");
+    expect(err).toContain("the run was stopped; the command exited with code 143");
   });
 
   it("a start whose work is not done exits with 75, and prints nothing, so that cron sends no mail", async () => {
@@ -187,7 +187,7 @@ onRealEngine("holdfast run", (fixture) => {
     expect(await waits).toMatchObject({
       code: 0,
       out: "",
-      err: expect.stringContaining("succeeded elsewhere"),
+      err: expect.stringContaining("succeeded in another process"),
     });
   });
 });

@@ -30,13 +30,13 @@ onRealEngine("a line of a crontab", (fixture) => {
     const runs = await Promise.all(days.map((day) => start(job, "0 6 * * *", day, london, ...more)));
     expect(runs.map(({ out }) => out)).toEqual(["ran\n", "ran\n"]);
     for (const { err } of runs)
-      expect(err).toContain("the schedule uses Europe/London, this machine's time zone");
+      expect(err).toContain("the schedule uses this machine's time zone (Europe/London)");
     expect((await cli.run(["history", "--prefix", job])).out).toContain("0 6 * * * Europe/London");
   }, 60_000);
 
   it("is refused if the machine's time zone is an ambiguous abbreviation", async () => {
     const { code, err } = await start(fixture.name(), "0 6 * * *", "2026-03-28T06:00:02Z", { TZ: "BST" });
-    expect([code, err]).toEqual([64, expect.stringContaining("write Europe/London")]);
+    expect([code, err]).toEqual([64, expect.stringContaining("use Europe/London")]);
   });
 
   it("on Debian, whose cron ignores CRON_TZ, runs every day and says that the time zones differ", async () => {
@@ -46,13 +46,13 @@ onRealEngine("a line of a crontab", (fixture) => {
       const { out, err } = await start(job, "0 2 * * *", time, tokyo);
       expect(out).toBe("ran\n");
       expect(err).toMatch(
-        /^holdfast: this start fits no time of the schedule: it came 9h after .* pass that one with --time-zone/,
+        /^holdfast: this run is off schedule: it started 9h after .* Pass that zone with --time-zone/,
       );
     }
     // A skipped run is always reported if it might not be a duplicate.
     const { code, out, err } = await start(job, "0 2 * * *", "2026-11-24T14:00:00Z", tokyo);
     expect({ code, out }).toEqual({ code: 65, out: "" });
-    expect(err).toMatch(/skipped: it succeeded at .*\n.*it came 21h/);
+    expect(err).toMatch(/skipped: it succeeded at .*\n.*it started 21h/);
   }, 60_000);
 
   it("prints nothing on the second of two machines, so that cron sends no mail", async () => {
@@ -113,7 +113,7 @@ onRealEngine("a line of a crontab", (fixture) => {
       { code: 0, out: "ran\n" },
       { code: 0, out: "", err: expect.stringContaining("skipped") },
     ]);
-    expect(first.err + duplicate.err).not.toContain("fits no time");
+    expect(first.err + duplicate.err).not.toContain("off schedule");
     expect(await fire("2026-11-23T03:40:00Z", "workflow_dispatch")).toMatchObject({ code: 65, out: "" });
   }, 60_000);
 
@@ -135,7 +135,7 @@ onRealEngine("a line of a crontab", (fixture) => {
     const job = fixture.name();
     await start(job, "0 2 * * *", "2026-11-23T02:00:01Z", { TZ: "UTC" }, ...flags);
     const early = await start(job, "0 2 * * *", "2026-11-24T01:00:01Z", { TZ: "UTC" }, ...flags);
-    expect(early).toMatchObject({ ...ended, err: expect.stringContaining("fits no time of the schedule") });
+    expect(early).toMatchObject({ ...ended, err: expect.stringContaining("this run is off schedule") });
   });
 
   it("that was deleted can be removed from the list of jobs", async () => {

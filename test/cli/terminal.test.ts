@@ -102,7 +102,7 @@ onRealEngine("holdfast lock at a terminal", (fixture) => {
     await shown.release();
     const next = await locks.acquire(name);
     asking.child.stdin?.write("y\n");
-    expect((await asking.ended).out).toContain("Nothing was broken: that lease has ended already.");
+    expect((await asking.ended).out).toContain("Nothing was released: that lease has already ended.");
     expect((await locks.inspect(name)).lastFence).toBe(next.fence);
     expect((await locks.inspect(name)).held).toBe(true);
 
@@ -131,11 +131,11 @@ onRealEngine("holdfast lock at a terminal", (fixture) => {
       return { code, out };
     }
     await once(key, () => "first");
-    expect(await answer("n\n")).toEqual({ code: 1, out: expect.stringContaining("cancelled") });
+    expect(await answer("n\n")).toEqual({ code: 1, out: expect.stringContaining("canceled") });
     expect(await once.peek(key)).toMatchObject({ result: "first" });
 
     const runAgain = () => once.forget(key).then(() => once(key, () => "second"));
-    expect(await answer("y\n", runAgain)).toEqual({ code: 1, out: expect.stringContaining("has run again") });
+    expect(await answer("y\n", runAgain)).toEqual({ code: 1, out: expect.stringContaining("has since run") });
     expect(await once.peek(key)).toMatchObject({ result: "second" });
 
     expect(await answer("y\n")).toEqual({ code: 0, out: expect.stringContaining("Forgotten") });
@@ -185,7 +185,7 @@ onRealEngine("holdfast lock at a terminal", (fixture) => {
       const { held, pids } = await start(name);
       expect(pids.map(works)).toEqual([true, true, true]);
       await fixture.client().locks.forceRelease(name);
-      await held.says("the lock was lost; the command ended with");
+      await held.says("the lock was lost; the command exited with code");
       expect(pids.map(works)).toEqual([false, false, false]);
       expect(held.out()).not.toContain("next step");
     });

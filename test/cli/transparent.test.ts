@@ -53,9 +53,9 @@ onRealEngine("holdfast lock passes on the same as flock(1)", (fixture) => {
   const cli = commandLine(() => fixture.gateway);
 
   it.skipIf(process.platform !== "linux").each([
-    ["nosuch", 127, '"nosuch": there is no such command'],
-    ["./nosuch", 127, '"./nosuch": there is no such command'],
-    ["/tmp", 126, '"/tmp": it cannot be run (EACCES)'],
+    ["nosuch", 127, '"nosuch": command not found'],
+    ["./nosuch", 127, '"./nosuch": command not found'],
+    ["/tmp", 126, '"/tmp": cannot be executed (EACCES)'],
   ])("and reports itself that %s cannot be started", async (command, code, said) => {
     const ended = await cli.run(["lock", fixture.name(), "--", command], {
       through: inBash(`ulimit -Sn 123; "$@"; exit $?`),

@@ -28,22 +28,22 @@ describe("cron.run", () => {
     ["no job", { job: "" }, /^job must be a string of 1 to 256/],
     ["a long job", { job: "x".repeat(257) }, /^job must be/],
     ["no occurrence", { occurrence: undefined }, /needs an occurrence, or a schedule/],
-    ["an interval of 0", { occurrence: undefined, lockAtLeastForMs: 0 }, /plain interval, pass lockAtLeast/],
+    ["an interval of 0", { occurrence: undefined, lockAtLeastForMs: 0 }, /fixed interval, set lockAtLeast/],
     [
       "an interval of two days",
       { occurrence: undefined, lockAtLeastForMs: 172_800_000 },
       /^lockAtLeastForMs/,
     ],
-    ["an empty occurrence", { occurrence: "" }, /^occurrence must be a Date, an ISO time, or an id/],
+    ["an empty occurrence", { occurrence: "" }, /^occurrence must be a Date, an ISO time, or an ID/],
     ["an occurrence with a line break", { occurrence: "a\nb" }, /^occurrence must be/],
     ["a number as occurrence", { occurrence: 5 }, /^occurrence must be/],
     ["an invalid Date", { occurrence: new Date(Number.NaN) }, /^occurrence must be a valid Date/],
-    ["the future", { occurrence: new Date(Date.now() + 86_400_000) }, /in the future by this machine/],
-    ["a bad minute", { schedule: "61 * * * *" }, /its field for the minute, "61", is invalid or out/],
-    ["a bad weekday", { schedule: "0 0 * * 9" }, /field for the day of week, "9"/],
-    ["a word", { schedule: "0 noon * * *" }, /field for the hour, "noon"/],
-    ["four fields", { schedule: "0 0 * *" }, /it has 4 fields, not 5, or 6 with seconds/],
-    ["an unknown nickname", { schedule: "@sometimes" }, /"@sometimes" is not a nickname/],
+    ["the future", { occurrence: new Date(Date.now() + 86_400_000) }, /in the future according to this machine/],
+    ["a bad minute", { schedule: "61 * * * *" }, /its minute field, "61", is malformed or out/],
+    ["a bad weekday", { schedule: "0 0 * * 9" }, /day of week field, "9"/],
+    ["a word", { schedule: "0 noon * * *" }, /hour field, "noon"/],
+    ["four fields", { schedule: "0 0 * *" }, /it has 4 fields but needs 5 \(or 6, with seconds/],
+    ["an unknown nickname", { schedule: "@sometimes" }, /"@sometimes" isn't a known alias/],
     ["a day that never comes", { schedule: "0 0 30 2 *" }, /never runs/],
     ["no expression", { schedule: 5 }, /^schedule must be a cron expression/],
     ["a dialect without a schedule", { dialect: "aws" }, /^dialect needs a schedule/],
@@ -68,7 +68,7 @@ describe("cron.run", () => {
     ["onMissed without a schedule", { onMissed: () => {} }, /^onMissed needs a schedule/],
     ["no function as onMissed", { schedule: "* * * * *", onMissed: 1 }, /^onMissed must be a function/],
     ["metadata that is no JSON", { metadata: 1n }, /^metadata must be a JSON value/],
-    ["long metadata", { metadata: "x".repeat(1023) }, /^metadata has at most 1024/],
+    ["long metadata", { metadata: "x".repeat(1023) }, /^metadata must be at most 1024/],
     ["no signal", { signal: {} }, /^signal must be an AbortSignal/],
     ["a result without a limit", { maxResultLength: 2_000_000 }, /^maxResultLength/],
     ["a bad flag", { throwOnFailure: "no" }, /^throwOnFailure must be true or false/],
@@ -83,7 +83,7 @@ describe("cron.run", () => {
       () => cron.run({ job: "a", occurrence: NIGHT }, undefined as never),
       /needs a function/,
     );
-    await expectMistake(() => cron.run(undefined as never, () => 1), /must be given as an object/);
+    await expectMistake(() => cron.run(undefined as never, () => 1), /must be an object/);
   });
 });
 
@@ -95,15 +95,15 @@ describe("other functions of cron", () => {
     await expectMistake(() => cron.look("a", ""), /^occurrence must be/);
     const missed = (options: object) =>
       cron.missed("a", { schedule: "* * * * *", since: new Date(0), ...options });
-    await expectMistake(() => missed({}), /since is too long ago: more than 1000/);
+    await expectMistake(() => missed({}), /the since date is too old: more than 1000/);
     await expectMistake(() => missed({ since: "yesterday" }), /^since must be a valid Date/);
-    await expectMistake(() => missed({ schedule: "nope" }), /^schedule cannot be read/);
+    await expectMistake(() => missed({ schedule: "nope" }), /^schedule is invalid/);
   });
 
   it("createCron and createOnce check their options", () => {
     for (const make of [createCron, createOnce]) {
       expectThrownMistake(() => make({ store: undefined } as never), /needs a store/);
-      expectThrownMistake(() => make({ locks: {} } as never), /needs a store beside locks/);
+      expectThrownMistake(() => make({ locks: {} } as never), /needs the lock client's store: \{ locks, store \}/);
       expectThrownMistake(
         () => make({ store, nmespace: "x" } as never),
         /unknown create(Cron|Once) option "nmespace"/,

@@ -165,7 +165,7 @@ onEveryEngine("cron.run", (f) => {
       expect(outcome).toMatchObject({ outcome: "ran", result: [false, true] });
       const marked = {
         state: "succeeded",
-        error: expect.stringMatching(/^LockLostError: the lease .* is lost/),
+        error: expect.stringMatching(/^LockLostError: the lease .* was lost/),
       };
       expect(await cron.history(job)).toMatchObject([marked]);
       expect(await cron.look(job, NIGHT)).toMatchObject(marked);

@@ -21,13 +21,13 @@ it.each<[string, unknown, unknown, RegExp]>([
   ["no time", "key", { store }, /forMs must be a whole number of milliseconds/],
   ["a time of 0", "key", { forMs: 0, store }, /forMs must be .* from 10 to 31622400000, not 0/],
   ["an endless time", "key", { forMs: Number.POSITIVE_INFINITY, store }, /not Infinity/],
-  ["an option of locks", "key", { ttlMs: forMs, store }, /unknown isFirst option "ttlMs"; known are forMs/],
+  ["an option of locks", "key", { ttlMs: forMs, store }, /unknown isFirst option "ttlMs"; valid: forMs/],
   ["a wrong namespace", "key", { forMs, store, namespace: "a b" }, /namespace must be/],
   ["a wrong signal", "key", { forMs, store, signal: {} }, /signal must be an AbortSignal/],
   ["store: undefined", "key", { forMs, store: undefined }, /isFirst needs a store/],
   ["store and env", "key", { forMs, store, env: {} }, /store or env, not both/],
   ["an env without a database", "key", { forMs, env: {} }, /UPSTASH_REDIS_REST_URL/],
-  ["a quorum", "key", { forMs, store: quorumStore([1, 2, 3].map(nodeAt)) }, /Pass the store of one database/],
+  ["a quorum", "key", { forMs, store: quorumStore([1, 2, 3].map(nodeAt)) }, /Use a single-database store/],
 ])("refuses %s before any request", async (_, key, options, message) => {
   await expect(isFirst(key as string, options as IsFirstOptions)).rejects.toMatchObject({
     code: "invalid-argument",
@@ -42,7 +42,7 @@ it("warns once of a key that was made from a missing value, without quoting the 
   expect(await isFirst("annulled", options)).toBe(true);
   expect(await isFirst(`secret:${undefined}`, options)).toBe(true);
   expect(await isFirst(`secret:${undefined}`, options)).toBe(false);
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('a key of isFirst contains "undefined"')]]);
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('an isFirst key contains "undefined"')]]);
   expect(warn.mock.calls.join()).not.toContain("secret");
 });
 

@@ -54,7 +54,7 @@ inBothWays("a Response as the result of once", (connect, f) => {
     [
       "is a stream of events",
       () => new Response(new ReadableStream(), { headers: { "content-type": "text/event-stream" } }),
-      /events/,
+      /event stream/,
     ],
     [
       "breaks off",

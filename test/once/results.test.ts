@@ -71,9 +71,9 @@ onEveryEngine("the result of once", (f) => {
   const cyclic: { self?: unknown } = {};
   cyclic.self = cyclic;
   it.each([
-    ["too long", "x".repeat(99), /101 characters of JSON, of at most 100/],
-    ["cyclic", cyclic, /contains itself/],
-    ["a function", () => 1, /not data/],
+    ["too long", "x".repeat(99), /JSON has 101 characters, but the limit is 100/],
+    ["cyclic", cyclic, /has a circular reference/],
+    ["a function", () => 1, /not serializable/],
     ["a Response inside another value", [new Response("{}")], /a Response/],
     ["an Error", { error: new TypeError("declined") }, /a TypeError/],
   ])("is dropped if it is %s, and no call fails", async (_, result, why) => {

@@ -40,8 +40,8 @@ inBothWays("what once shares with the calls that wait", (connect, f) => {
 
   it.each<[string, () => number, RegExp]>([
     ["returns NaN", () => Number.NaN, /keepForMs returned NaN/],
-    ["returns no number", () => "3600" as never, /of the type string/],
-    ["throws", () => JSON.parse(""), /keepForMs has thrown/],
+    ["returns no number", () => "3600" as never, /of type string/],
+    ["throws", () => JSON.parse(""), /keepForMs threw an error/],
   ])(
     "a keepForMs that %s is reported, and a retry does not repeat the work",
     async (_, keepForMs, message) => {

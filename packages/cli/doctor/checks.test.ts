@@ -154,7 +154,7 @@ it("an unexpected error of one check does not stop the others", async () => {
     signal,
   });
   expect(findings).toMatchObject([
-    { check: "broken", status: "unknown", severity: "error", found: "a bug in the check: oops" },
+    { check: "broken", status: "unknown", severity: "error", found: "internal error in this check: oops" },
     { check: "connection", status: "fine" },
   ]);
 });

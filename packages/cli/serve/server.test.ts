@@ -133,7 +133,7 @@ it("HOLDFAST_ALERTS: problems are reported even without requests", async () => {
   try {
     vi.advanceTimersByTime(60_000);
     const [request, response] = await reported;
-    expect(String(await request.toArray())).toContain("reported: operator broke the lock");
+    expect(String(await request.toArray())).toContain("reported: operator force-released the lock");
     response.end();
   } finally {
     vi.useRealTimers();

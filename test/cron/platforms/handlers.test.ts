@@ -148,7 +148,7 @@ onEveryEngine("one call", (f) => {
     it("refuses everybody without CRON_SECRET, and logs why", async () => {
       vi.stubEnv("CRON_SECRET", "");
       expect((await vercelCron(f.name(), () => expect.unreachable())(vercelRequest(FULL))).status).toBe(401);
-      expect(logged).toEqual([expect.stringContaining("CRON_SECRET is not set")]);
+      expect(logged).toEqual([expect.stringContaining("CRON_SECRET isn't set")]);
     });
 
     it("answers a failure with 500, and logs its error", async () => {
@@ -170,7 +170,7 @@ onEveryEngine("one call", (f) => {
         expect(Date.now() - calledAt).toBeLessThan(5 * MINUTE_MS);
         expect([status, fn.mock.calls.length]).toEqual([500, 1]);
         expect(await cron.history(job)).toContainEqual(
-          expect.objectContaining({ state: "failed", error: expect.stringContaining("about to end") }),
+          expect.objectContaining({ state: "failed", error: expect.stringContaining("about to stop") }),
         );
         await other;
       },

@@ -191,7 +191,7 @@ onEveryEngine("starts that fit no time of their schedule", (f) => {
     const { cron } = cronClient(f, { clock: clockAt("2026-11-24T18:00:01Z") });
     const outcome = await cron.run({ job: f.name(), schedule: "0 9-17 * * *" }, (run) => run.scheduledAt);
     expect(outcome).toMatchObject({ outcome: "ran", result: undefined, lateMs: expect.closeTo(HOUR_MS, -4) });
-    expect(console.warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining("zone as timeZone"));
+    expect(console.warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining("timeZone to the scheduler's zone"));
   });
 
   it.each([
@@ -226,7 +226,7 @@ onEveryEngine("starts that fit no time of their schedule", (f) => {
         occurrence: new Date(Date.parse(first) - 1000).toISOString(),
       });
       expect(answerFor(outcome).status).toBe(409);
-      expect(() => requireDone(outcome)).toThrow(/fits no time of the schedule.* pass force/);
+      expect(() => requireDone(outcome)).toThrow(/doesn't match a scheduled time.* pass force/);
     },
   );
 

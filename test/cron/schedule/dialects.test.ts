@@ -146,21 +146,21 @@ describe("without a dialect", () => {
   it.each([
     [
       "0 12 ? * 2-6",
-      /2-6 means TUE-SAT in cron, but MON-FRI for Cloudflare, Deno, AWS and Quartz\. Write names/,
+      /2-6 means TUE-SAT in cron, but MON-FRI for Cloudflare, Deno, AWS and Quartz\. Use day names/,
     ],
     ["0 0 12 ? * 6L", /6L means SATL in cron, but FRIL for Cloudflare/],
     ["rate(5 minutes)", /rate\(5 minutes\) has no fixed times: omit schedule/],
     ["@every 90s", /@every 90s has no fixed times: omit schedule/],
-    ["0 0 L-31 * *", /day of month, "L-31", is invalid/],
-    ["75/15 * * * *", /minute, "75\/15", is invalid/],
-    ["0 12 * * * 2027", /its field for the day of week, "2027", is invalid or out of range/],
+    ["0 0 L-31 * *", /day of month field, "L-31", is malformed/],
+    ["75/15 * * * *", /minute field, "75\/15", is malformed/],
+    ["0 12 * * * 2027", /its day of week field, "2027", is malformed or out of range/],
   ])("%s is refused with a suggestion", (expression, text) => {
     expect(() => parseSchedule(expression)).toThrow(text);
   });
 
   it.each(["cloudflare", "deno"] as const)("%s has UTC only, and no weekday 0", (dialect) => {
     expect(() => parseSchedule("0 2 * * *", { dialect, timeZone: "Europe/Berlin" })).toThrow(/must be UTC/);
-    expect(() => parseSchedule("0 2 * * 0", { dialect })).toThrow(/day of week, "0"/);
+    expect(() => parseSchedule("0 2 * * 0", { dialect })).toThrow(/day of week field, "0"/);
   });
 
   it("weekdays as numbers are refused if the runtime's scheduler counts from 1, unless the caller of the run is known", () => {

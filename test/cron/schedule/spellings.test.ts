@@ -31,20 +31,20 @@ describe("a time", () => {
   });
 
   it.each([
-    ["2026-11-31", /no such date/],
-    ["2026-02-29T02:00:00Z", /no such date/],
-    ["2026-11-21T25:00:00Z", /no such date or time/],
-    ["2026-11-21T02:00:00+99:00", /no such date or time/],
+    ["2026-11-31", /isn't a valid date/],
+    ["2026-02-29T02:00:00Z", /isn't a valid date/],
+    ["2026-11-21T25:00:00Z", /isn't a valid date and time/],
+    ["2026-11-21T02:00:00+99:00", /isn't a valid date and time/],
     ["2026-11-21T02:00:00", /has no time zone: add Z for UTC/],
-    ["21.11.2026 02:00", /ambiguous: write it as 2026-11-21T02:00:00Z/],
+    ["21.11.2026 02:00", /ambiguous: write it like 2026-11-21T02:00:00Z/],
     ["11/21/2026 2:00 AM", /ambiguous/],
-    ["Sat Nov 21 03:00:00 CET 2026", /unknown format: write it as 2026-11-21T02:00:00Z/], // date
-    ["Sat Nov 21 03:00:00 AM CET 2026", /unknown format/], // the same in newer systems
-    ["Sat 21 Nov 2026 03:00:00 AM CET", /unknown format/],
-    ["2026-11-21T03:00:00 CET", /unknown format/],
-    ["2026-11-21T2:00:00Z", /unknown format/],
-    ["2026-11-21T02:00:00Z;", /unknown format/],
-    ["2026-W47-6T02:00:00Z", /unknown format/],
+    ["Sat Nov 21 03:00:00 CET 2026", /unknown time format: write it like 2026-11-21T02:00:00Z/], // date
+    ["Sat Nov 21 03:00:00 AM CET 2026", /unknown time format/], // the same in newer systems
+    ["Sat 21 Nov 2026 03:00:00 AM CET", /unknown time format/],
+    ["2026-11-21T03:00:00 CET", /unknown time format/],
+    ["2026-11-21T2:00:00Z", /unknown time format/],
+    ["2026-11-21T02:00:00Z;", /unknown time format/],
+    ["2026-W47-6T02:00:00Z", /unknown time format/],
     ["2026-11-21T03:00:00[Europe/Berlin]", /has no time zone: add Z for UTC, or an offset/],
   ])("%s is refused", (given, text) => {
     expect(() => occurrence(given)).toThrow(text);

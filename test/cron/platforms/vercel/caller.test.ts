@@ -42,7 +42,7 @@ describe.each([`"${SECRET}"`, `'${SECRET}'`, ` "${SECRET}"\n`])("CRON_SECRET sto
 
 it("a CRON_SECRET of nothing but quotes is not set", async () => {
   expect(await route('""').call({ authorization: 'Bearer ""' })).toBe(401);
-  expect(logged).toEqual([expect.stringContaining("CRON_SECRET is not set")]);
+  expect(logged).toEqual([expect.stringContaining("CRON_SECRET isn't set")]);
 });
 
 it.each([SECRET, ""])(

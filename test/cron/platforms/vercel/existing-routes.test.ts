@@ -91,7 +91,7 @@ onEveryEngine("an existing route", (f) => {
     });
 
     it("says what it takes if it is called without a request", async () => {
-      await expect(wrap("report", () => {})({} as never)).rejects.toThrow("It takes a Request, (req, res)");
+      await expect(wrap("report", () => {})({} as never)).rejects.toThrow("It accepts a Request, Node's (req, res)");
     });
   });
 
@@ -153,7 +153,7 @@ onEveryEngine("an existing route", (f) => {
     const circle: unknown[] = [];
     circle.push(circle);
     const answer = await vercelCron(f.name(), () => circle, options())(delivery());
-    expect([answer.status, await answer.text()]).toEqual([200, expect.stringContaining("is left out")]);
+    expect([answer.status, await answer.text()]).toEqual([200, expect.stringContaining("was omitted")]);
   });
 
   it("is a preview by the process's variables, also if env has only its own", async () => {
@@ -170,7 +170,7 @@ onEveryEngine("an existing route", (f) => {
     const refused = await route(delivery());
     expect([refused.status, await refused.text()]).toEqual([
       409,
-      expect.stringContaining("without the headers"),
+      expect.stringContaining("without the x-vercel-cron-schedule and x-vercel-schedule-expression headers"),
     ]);
     expect((await route(delivery({}))).status).toBe(200);
     expect(fn).toHaveBeenCalledTimes(2);

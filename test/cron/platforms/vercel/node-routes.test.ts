@@ -230,7 +230,7 @@ it.each(["its caller leaves", "its time is up"])(
     const limit = moment === "its time is up" && { lockAtMostForMs: 1000 };
     const { call, states } = await start(withVercelCron("job", handler, { ...options, ...limit }));
     const answered = call({ signal: caller.signal }).catch(() => {});
-    const logged = [[expect.stringMatching(/handler of job .* without ending its response/)]];
+    const logged = [[expect.stringMatching(/handler for job .* without ending its response/)]];
     await expect.poll(() => vi.mocked(console.warn).mock.calls, { timeout: 10_000 }).toEqual(logged);
     end();
     await answered;

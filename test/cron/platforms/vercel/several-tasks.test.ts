@@ -108,7 +108,7 @@ onEveryEngine("a route whose job is named by a function", (f) => {
       const handler = vi.fn();
       const answer = await wrap(() => name as string, handler, options())(delivery("", NIGHTLY));
       expect(answer.status).toBe(400);
-      expect(console.error).toHaveBeenCalledExactlyOnceWith(expect.stringContaining("names the job"));
+      expect(console.error).toHaveBeenCalledExactlyOnceWith(expect.stringContaining("the job name function"));
       expect(handler).not.toHaveBeenCalled();
       expect(await jobs()).toEqual({});
     });
