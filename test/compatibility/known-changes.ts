@@ -26,6 +26,7 @@ const KNOWN_CHANGES: readonly (readonly [difference: RegExp, reason: string])[] 
 /** Maps messages that a release's docs expect to their current wording. */
 export const REWORDED: Readonly<Record<string, string>> = {
   "skipped: it has succeeded at": "skipped: it succeeded at",
+  "Nothing is remembered": "Nothing is stored",
 };
 
 export function isUnexplained(difference: string): boolean {

@@ -23,7 +23,7 @@ describe("the demonstration of npm start", () => {
     let fence = 0;
     const result = await compete((_lock, _signal, work) => work(++fence));
     expect(faultsOf(result)).toEqual([
-      expect.stringMatching(/^two clients held the lock at once, [1-9]/),
+      expect.stringMatching(/^two clients held the lock concurrently [1-9]/),
       expect.stringMatching(/^the counter shows [1-5] instead of 6$/),
     ]);
   });

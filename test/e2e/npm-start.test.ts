@@ -34,7 +34,7 @@ describe("npm start in a fresh clone", { timeout: LIMIT_MS, skip }, () => {
       (await promisify(execFile)("bash", ["-c", command], terminal)).stdout;
     // Installing and building get a separate timeout.
     await run.says("Starting");
-    await run.says("Ctrl-C ends all of it.");
+    await run.says("Press Ctrl-C to stop everything.");
     const output = run.output();
     expect(output.match(/^ +\d+ {2}(http|sdk)-\d+ +\d{16} +[\d,]+ ms +[\d,]+ ms$/gm)).toHaveLength(40);
     for (const line of [
@@ -62,7 +62,7 @@ describe("npm start in a fresh clone", { timeout: LIMIT_MS, skip }, () => {
     expect(JSON.parse(await paste(again))).toMatchObject({ status: 409, code: "held" });
     for (let times = 1; times <= 2; times++)
       expect(await paste(snippet)).toMatch(
-        /^ours, with fence \d+\ntheirs meanwhile: null\ntheirs afterwards, with fence \d+\n$/,
+        /^ours, with fence \d+\ntheirs meanwhile: null\ntheirs afterward, with fence \d+\n$/,
       );
 
     run.signalGroup("SIGINT");
@@ -111,7 +111,7 @@ describe("npm start in a fresh clone", { timeout: LIMIT_MS, skip }, () => {
     try {
       await using run = await startRun([], { ...clone, gatewayPort, workerPort: port });
       await run.endsWith(1);
-      expect(run.output()).toContain(`Port ${port}, for the service, is taken.`);
+      expect(run.output()).toContain(`Port ${port}, for the service, is in use.`);
       expect(run.output()).toMatch(new RegExp(`npm start -- --port ${gatewayPort} --worker-port \\d+\n`));
       expect(run.output()).not.toContain("Starting");
       expect(descendants(run.pid)).toEqual([]);

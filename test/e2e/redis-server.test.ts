@@ -33,5 +33,7 @@ it.runIf(existsSync("/usr/bin/apt-get"))(
 );
 
 it("without a source, the error names both", () => {
-  expect(() => bringRedisServer(useBareMachine([]))).toThrow(/no micromamba.*no apt-get/);
+  expect(() => bringRedisServer(useBareMachine([]))).toThrow(
+    /micromamba was not found.*apt-get was not found/,
+  );
 });

@@ -61,7 +61,10 @@ console.log(await send(), await send());`,
     ['await import("holdfast/hono")', "need zod 4"],
     ['require("holdfast/hono")', "need zod 4"],
     ['await import("holdfast/protocol")', "need zod 4"],
-    ['require("holdfast/redis").nodeRedisStore(require("redis").createClient())', "node-redis 5 or newer"],
+    [
+      'require("holdfast/redis").nodeRedisStore(require("redis").createClient())',
+      "node-redis client (v5 or newer)",
+    ],
     [
       'require("holdfast/upstash").upstashStore(require("@upstash/redis").Redis.fromEnv())',
       "1.34.5 or newer",

@@ -32,7 +32,7 @@ it("refuses a wrong tag, a missing address, and a plain npm publish", async () =
   await expect(publish("v99.0.0", REPOSITORY)).rejects.toThrow(
     `package.json has version ${manifest.version}`,
   );
-  await expect(publish(TAG, "")).rejects.toThrow("address of the repository");
+  await expect(publish(TAG, "")).rejects.toThrow("repository's HTTPS URL");
   await expect(project.run("npm", "publish", "./release", ...asPublisher())).rejects.toThrow(
     "Nothing was published.",
   );

@@ -29,7 +29,7 @@ it("three commands lead from an empty folder to the dashboard under wrangler dev
     const { id, key } = JSON.parse(await keys("create", "--label", "web", "--scope", "locks:read", "--json"));
     const listLocks = async () => (await get("/v1/locks", { authorization: `Bearer ${key}` })).status;
     expect(await listLocks()).toBe(200);
-    expect(await keys("list")).toContain(`${id}  "web"  locks:read  all names`);
+    expect(await keys("list")).toContain(`${id}  "web"  locks:read  all locks`);
     await keys("revoke", id);
     expect(await listLocks()).toBe(401);
   });

@@ -156,7 +156,7 @@ it("the Worker's own deploy builds the Lua on the disk, and its own build refuse
     await pnpm("--dir=apps/worker", "run", "deploy", "--dry-run", "--outdir=dist");
     expect(read("apps/worker/dist/index.js")).toContain("error('broken')");
   }
-  await expect(pnpm("--dir=apps/worker", "build")).rejects.toThrow("does not have the Lua on the disk");
+  await expect(pnpm("--dir=apps/worker", "build")).rejects.toThrow("does not match the source files");
 });
 
 it("pnpm test finds a file of a slow group, also from its package and by a part of its name", async () => {

@@ -55,13 +55,13 @@ describe("the check of what runs at the edge finds", () => {
     [
       "a timer started on import",
       `setInterval(() => {}, 1000); export const a = 1;`,
-      "does work when imported",
+      "runs code on import",
     ],
-    ["chance taken on import", `export const id = crypto.randomUUID();`, "does work when imported"],
+    ["chance taken on import", `export const id = crypto.randomUUID();`, "runs code on import"],
     [
       "a changed global",
       `Array.prototype.last = function () {}; export const a = 1;`,
-      "does work when imported",
+      "runs code on import",
     ],
   ])("%s", async (_what, code, problem) => {
     expect((await problemsOf(code)).join("\n")).toContain(problem);
@@ -70,10 +70,10 @@ describe("the check of what runs at the edge finds", () => {
   it("a manifest that says too little, or too much", async () => {
     const code = "export const a = 1;";
     expect(await problemsOf(code, { sideEffects: true })).toEqual([
-      'package.json does not say "sideEffects": false',
+      'package.json does not set "sideEffects": false',
     ]);
     expect(await problemsOf(code, { dependencies: { tiny: "1.0.0" } })).toEqual([
-      "tiny would be installed beside it",
+      "tiny would be installed as a dependency",
     ]);
   });
 

@@ -14,9 +14,9 @@ it("the CLI's time limits survive garbage collection in Node 20", async () => {
   const options = { input, cwd: pathOf("."), timeout: 60_000 };
   const printed = execFileSync(npmNodeFile(20), ["--expose-gc", "--input-type=module"], options);
   expect(JSON.parse(String(printed))).toEqual({
-    oneCheck: "it took too long",
-    allChecks: "it took too long",
-    message: "a stream opens, and of 1 messages 0 arrived",
-    connection: "the Redis of HOLDFAST_REDIS_URL cannot be reached.",
+    oneCheck: "the check timed out",
+    allChecks: "the check timed out",
+    message: "the stream opened, but a message didn't arrive (1 sent, 0 received)",
+    connection: "the Redis server at HOLDFAST_REDIS_URL cannot be reached.",
   });
 }, 90_000);
