@@ -22,7 +22,7 @@ it.each([
   'type Cron = import("../cron/cron.ts").Cron;',
 ])("a room that it does not use is refused: %s", (code) => {
   expect(findWrongImports(ONCE, code)).toEqual([
-    'sdk/once/call.ts imports "../cron/cron.ts": sdk/once does not use sdk/cron.',
+    `sdk/once/call.ts imports "../cron/cron.ts": sdk/once can't use sdk/cron.`,
   ]);
 });
 
@@ -42,6 +42,6 @@ it.each([
 
 it("a new folder needs a floor", () => {
   expect(findWrongImports("sdk/new/index.ts", "")).toEqual([
-    "sdk/new/index.ts: give the folder sdk/new a floor.",
+    "sdk/new/index.ts: assign the folder sdk/new to a layer.",
   ]);
 });

@@ -74,7 +74,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       );
       await strict[Symbol.asyncDispose]();
       const silent = await openTab({ service: strict.url });
-      await expect(take(silent, name, { waitMs: 0 })).rejects.toThrow("did not answer");
+      await expect(take(silent, name, { waitMs: 0 })).rejects.toThrow("didn't respond");
     });
 
     it("a page that is left releases its locks and leaves all queues at once", async () => {
@@ -134,7 +134,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
         const pending = new Promise((resolve) => setTimeout(resolve, 5000, "still pending"));
         return Promise.race([inFrame.take(`${name}-later`, {}).catch(({ message }) => message), pending]);
       }, name);
-      expect(outcome).toContain("the page of this client is gone");
+      expect(outcome).toContain("this client's page was removed");
       await until(name, { held: false }, SOON_MS);
     });
 

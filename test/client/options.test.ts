@@ -51,7 +51,7 @@ it("P12 a client with a relative URL can be created while a page is prerendered,
     const client = createClient({ url, token: "t" });
     await expect(client.acquire("a")).rejects.toMatchObject({
       code: "invalid-argument",
-      message: expect.stringContaining('"/locks/" is relative to'),
+      message: expect.stringContaining('relative url "/locks/" only works in a page'),
     });
     await client.close();
   }

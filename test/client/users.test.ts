@@ -54,7 +54,7 @@ describe("isHeldBy", () => {
     const name = service.name();
     const server = service.client({ tenant: "shop" }).client;
     const { fence } = await clientOf("ann", { issuer: STAFF }).acquire(name);
-    await expect(isHeldBy(server, name, { user: "ann", fence })).rejects.toThrow("several issuers");
+    await expect(isHeldBy(server, name, { user: "ann", fence })).rejects.toThrow("multiple issuers");
     expect(await isHeldBy(server, name, { user: "ann", fence, issuer: STAFF })).toBe(true);
     expect(await isHeldBy(server, name, { user: "ann", fence, issuer: GUESTS })).toBe(false);
   });
@@ -104,7 +104,7 @@ describe("locks:take-over", () => {
     const name = service.name();
     const first = await clientOf("ann").acquire(name);
     await expect(clientOf("bob").acquire(name, { steal: true })).rejects.toThrow(
-      "needs the scope locks:take-over",
+      "requires the locks:take-over scope",
     );
     const second = await clientOf("bob", { scope }).acquire(name, { steal: true });
     expect(second.fence).toBeGreaterThan(first.fence);
@@ -113,8 +113,8 @@ describe("locks:take-over", () => {
 
   it("allows neither other prefixes, nor breaking locks, nor keys", async () => {
     const client = clientOf("bob", { scope, prefixes: ["mine:"] });
-    await expect(client.acquire("theirs:1", { steal: true })).rejects.toThrow("names with this prefix");
-    await expect(client.forceRelease("mine:1")).rejects.toThrow("needs the scope locks:admin");
+    await expect(client.acquire("theirs:1", { steal: true })).rejects.toThrow("cannot access this lock name");
+    await expect(client.forceRelease("mine:1")).rejects.toThrow("requires the locks:admin scope");
     const wanted = { label: "mine", scopes: ["locks:acquire"] };
     expect((await call(await signToken("bob", { scope }), "POST", "keys", wanted)).status).toBe(403);
   });
@@ -134,7 +134,7 @@ describe("nothing that a JWT creates outlives it", () => {
   it("a lease can be taken or extended until five minutes after it, and no longer", async () => {
     const client = clientOf("ann", { seconds: 30 });
     const ttlMs = 360_000;
-    const tooLong = { code: "unauthorized", message: expect.stringContaining("after the token expires") };
+    const tooLong = { code: "unauthorized", message: expect.stringContaining("outlast the token") };
     await expect(client.acquire(service.name(), { ttlMs })).rejects.toMatchObject(tooLong);
     await expect(client.acquire(service.name(), { lockDelayMs: ttlMs })).rejects.toMatchObject(tooLong);
     await expect(client.acquireAll([service.name(), service.name()], { ttlMs })).rejects.toMatchObject(
@@ -192,5 +192,5 @@ describe("nothing that a JWT creates outlives it", () => {
 
 it("the client passes on why the service refuses a token", async () => {
   const client = clientOf("ann", { scope: "openid" });
-  await expect(client.acquire(service.name())).rejects.toThrow("The token has no scope of this service");
+  await expect(client.acquire(service.name())).rejects.toThrow("The token needs a scope that this service accepts");
 });

@@ -141,7 +141,7 @@ it.each([
   ["nothing", undefined],
   ["a URL for TCP", { url: "rediss://x.example" }, /ioredisStore/],
   ["an ioredis client", { evalsha() {}, pipeline() {}, status: "ready" }],
-  ["a test's fake client", { set() {}, eval() {} }, /memoryStore\(\) of holdfast\/memory/],
+  ["a test's fake client", { set() {}, eval() {} }, /memoryStore\(\) from holdfast\/memory/],
   ["a client with a requester of its own", new Redis({ request: async () => ({}) as never })],
 ])("P12 %s is refused, and the error names what to pass", (_, redis, text = /upstashStore\(client\)/) => {
   expect(() => new Lock({ id: "x", redis: redis as never })).toThrow(

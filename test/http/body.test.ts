@@ -110,7 +110,7 @@ it("if the body cannot be read again, the error says what to do", async () => {
   });
   app.onError((error, c) => c.text(error.message, 500));
   expect(await (await send("10")).text()).toMatch(
-    /the body was already read from c\.req\.raw.* c\.req\.json\(\)/,
+    /the body was already consumed from c\.req\.raw.* c\.req\.json\(\)/,
   );
 });
 

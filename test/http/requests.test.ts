@@ -244,7 +244,7 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
     const first = await app.send();
     expect(await (await app.send()).json()).toMatchObject({
       code: "answer-not-kept",
-      detail: expect.stringContaining("not known whether the stream was completed"),
+      detail: expect.stringContaining("The stream may not have finished"),
     });
     open();
     await first.text();

@@ -97,7 +97,7 @@ describe("a certificate for another name", () => {
     const { detail } = (await response.json()) as { detail: string };
     expect(response.status).toBe(503);
     expect(detail).toMatch(new RegExp(`the connection failed \\(${code}\\)\\.$`));
-    expect(detail).not.toMatch(/prod-redis|not answer.*does not answer/);
+    expect(detail).not.toMatch(/prod-redis|(not|n't) respond.*is not responding/);
     expect(reasons).toContainEqual(expect.stringContaining("prod-redis"));
   });
 });

@@ -102,7 +102,7 @@ onNodes("the lock service", 3, ({ nodes, name }) => {
       [await acquire({ kind: "read", waitMs: 500 }), "exclusive locks only"],
       [await acquire({ kind: "write" }), "exclusive locks only"],
       [await acquire({ steal: true }), "cannot steal"],
-      [await acquire({ owner: "o".repeat(120) }), "must have at most 119 characters"],
+      [await acquire({ owner: "o".repeat(120) }), "must be at most 119 characters"],
       [await acquire({ maxWaiters: 3, waitMs: 500 }), "no queue"],
       [await acquire({ ttlMs: MAX_TTL_MS + 1 }), "maxTtlMs, which is 60000"],
       [await acquire({ ttlMs: MAX_TTL_MS, lockDelayMs: 1 }), "maxTtlMs, which is 60000"],
@@ -112,7 +112,7 @@ onNodes("the lock service", 3, ({ nodes, name }) => {
         "exclusive locks only",
       ],
       [await post(`${path}/resize`, { permits: 2 }), "exclusive locks only"],
-      [await post("/v1/wake-ups", { channel: `wake:${"w".repeat(22)}` }), "no channels"],
+      [await post("/v1/wake-ups", { channel: `wake:${"w".repeat(22)}` }), "do not support wake-up channels"],
     ] as const;
     for (const [{ status, json }, reason] of refused) {
       expect(json).toMatchObject({ code: "invalid-argument", detail: expect.stringContaining(reason) });
@@ -197,7 +197,7 @@ onNodes("the lock service", 3, ({ nodes, name }) => {
     const other = newLock();
     expect(await post(`${other.path}/acquire`, { waitMs: 0 })).toMatchObject({
       status: 503,
-      json: { code: "unavailable", detail: expect.stringContaining("fewer than 2 of the 3 nodes") },
+      json: { code: "unavailable", detail: expect.stringContaining("fewer than 2 of the 3 quorum nodes") },
     });
     // The health check and the data in the database do not depend on the nodes.
     expect((await call("GET", "/healthz")).status).toBe(200);
@@ -279,11 +279,11 @@ onNodes("the lock service", 3, ({ nodes, name }) => {
       ["node 2", { nodes: [three[0], { ...node, token: "" }, three[2]] as never }],
       ["node 1", { nodes: [null, ...three] as never }],
       ["twice", { nodes: [...three, { ...node }] }],
-      ["must begin with https", { nodes: [...three, { ...node, url: "redis://somewhere" }] }],
+      ["must start with https", { nodes: [...three, { ...node, url: "redis://somewhere" }] }],
       ["labels", { nodes: three.map((one) => ({ ...one, label: "same" })) }],
       ["maxTtlMs", { nodes: three, quorum: { maxTtlMs: 5 } }],
       ["clock", { nodes: three, quorum: { clock: {} } as never }],
-      ["needs nodes", { quorum: { maxTtlMs: 5000 } }],
+      ["requires nodes", { quorum: { maxTtlMs: 5000 } }],
     ])("%s", (reason, given) => {
       const { nodes: _, quorum: __, ...rest } = options;
       expect(() => lockService({ ...rest, ...given })).toThrow(

@@ -68,15 +68,15 @@ test("errors name the mistake, but never the key", async () => {
     [
       ["list"],
       { HOLDFAST_URL: server.url.replace("127.0.0.1", "[::ffff:127.0.0.1]") },
-      /must begin with https/,
+      /must use https/,
     ],
     [["list"], { HOLDFAST_URL: broken.url }, /cannot be reached/],
-    [["create", "--label", "x", "--scope", "locks:everything"], {}, /--scope.*Use locks:acquire/],
-    [["create", "--label", "x", "--scope", "locks:read", "--max-ttl", "soon"], {}, /A duration is written/],
+    [["create", "--label", "x", "--scope", "locks:everything"], {}, /--scope.*Valid scopes: locks:acquire/],
+    [["create", "--label", "x", "--scope", "locks:read", "--max-ttl", "soon"], {}, /Expected a duration such as/],
     [["list", "--key", "x"], {}, /unknown option '--key'/],
     [["revoke"], {}, /missing required argument 'id'/],
-    [["revoke", "hf_4kTq8sYc1LzR_a-wrong-key"], {}, /An id has 12 letters/],
-    [["revoke", "000000000000"], {}, /: 404: There is no key/],
+    [["revoke", "hf_4kTq8sYc1LzR_a-wrong-key"], {}, /A key ID must be the 12 letters/],
+    [["revoke", "000000000000"], {}, /: 404: There is no API key/],
   ];
   const outcomes = await Promise.all(wrong.map(([args, env]) => keys(args, env)));
   for (const [i, { code, stdout, stderr }] of outcomes.entries()) {

@@ -87,8 +87,8 @@ describe("manualClock", () => {
     const again = () => void clock.setTimeout(again, 0);
     expect(() => clock.setTimeout(again, 2 ** 31)).toThrow("a timer cannot wait");
     expect(() => clock.setTimeout(again, Number.NaN)).toThrow("a timer cannot wait");
-    await expect(clock.advance(-1)).rejects.toThrow("cannot pass");
-    expect(() => clock.freeze(Number.POSITIVE_INFINITY)).toThrow("cannot pass");
+    await expect(clock.advance(-1)).rejects.toThrow("invalid duration");
+    expect(() => clock.freeze(Number.POSITIVE_INFINITY)).toThrow("invalid duration");
     const running = clock.advance(1);
     await expect(clock.advance(1)).rejects.toThrow("still running");
     await running;

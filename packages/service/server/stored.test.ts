@@ -89,7 +89,7 @@ test("unknown fields of a newer version's response are ignored", async () => {
 
 test.each([
   [{ version: 2, status: 201, headers: [], brotli: "iw==" }, /newer version/],
-  [{ status: 200, notKept: "encrypted" }, /status 200. Its response was not stored/],
+  [{ status: 200, notKept: "encrypted" }, /status 200. The response was not stored/],
 ])("a response that only a newer version can replay is refused", async (kept, message) => {
   const refused = expect.objectContaining({
     code: "answer-not-kept",

@@ -269,7 +269,7 @@ describe("in Express", () => {
       next();
     };
     const { send } = await start((_request, response) => response.end(), {}, attach);
-    expect(await send()).toMatch(/^500 .*cannot be compared.*compareBody/);
+    expect(await send()).toMatch(/^500 .*can't be compared.*compareBody/);
   });
 
   it.each([3, 60_000])(

@@ -57,7 +57,7 @@ onEveryEngine("a database with many other keys", (fixture) => {
     expect((await scene.call("GET", SORTED)).json.complete).toBe(false);
     await scene.minutes(1);
     expect(scene.troubles).toMatchObject([
-      { during: "alerting", reason: expect.stringContaining("may be missing") },
+      { during: "alerting", reason: expect.stringContaining("alerts may miss locks") },
     ]);
     await scene.minutes(2);
     const { text } = await scene.call("GET", "/metrics");

@@ -66,7 +66,7 @@ test("a cron trigger checks alerts like a request does", async () => {
   await ask({}, "/v1/locks/alerted/acquire", { waitMs: 0 });
   await ask({}, "/v1/locks/alerted", { reason: "stuck" }, { method: "DELETE" });
   await fetch(`${worker.url}/cdn-cgi/local/scheduled`);
-  expect(await webhook.promise).toContain("alerted: operator broke the lock");
+  expect(await webhook.promise).toContain("alerted: operator force-released the lock");
 });
 
 test.each(["UPSTASH_REDIS_REST_URL", "UPSTASH_REDIS_REST_TOKEN", "HOLDFAST_API_KEY"])(

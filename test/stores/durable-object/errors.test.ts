@@ -196,8 +196,8 @@ describe("a binding", () => {
   it.each([
     ["Missing", "such as env.HOLDFAST, but got undefined"],
     ["stub", "such as env.HOLDFAST, but got something else"],
-    ["Counter", "must name the class HoldfastObject"],
-    ["WithoutFetch", "must name the class HoldfastObject"],
+    ["Counter", "must point to the HoldfastObject class"],
+    ["WithoutFetch", "must point to the HoldfastObject class"],
     ["WithoutSqlite", "with SQLite storage"],
   ])("%s is refused with the configuration that it needs", async (binding, problem) => {
     const error = await callInWorker(runtime, "inspectWith", binding).catch((error: unknown) => error);
@@ -211,7 +211,7 @@ describe("a binding", () => {
   it("of a class that the main module does not export fails with that likely cause", async () => {
     await expect(callInWorker(runtime, "inspectWith", "NotExported")).rejects.toMatchObject({
       code: "unavailable",
-      message: expect.stringMatching(/internal error.*does not export the class HoldfastObject.*script_name/),
+      message: expect.stringMatching(/internal error.*does not export the HoldfastObject class.*script_name/),
     });
   });
 
@@ -225,7 +225,7 @@ describe("a binding", () => {
     ];
     for (const call of calls)
       await expect(call()).rejects.toMatchObject(
-        invalid("pass durableObjectStore(env.HOLDFAST) as the option store"),
+        invalid("pass durableObjectStore(env.HOLDFAST) as the store option"),
       );
   });
 
@@ -278,7 +278,7 @@ describe("a binding", () => {
       expect(await createLocks({ store: durableObjectStore(env.HOLDFAST) }).tryAcquire("name")).toBeNull();
     });
     const missing = createLocks({ store: durableObjectStore(undefined as never) });
-    await expect(missing.acquire("name")).rejects.toMatchObject(invalid("put a memoryStore() into env"));
+    await expect(missing.acquire("name")).rejects.toMatchObject(invalid("replace the binding in env with a memoryStore()"));
   });
 
   it("may be missing while a build imports the module, but anything else is refused at once", () => {
@@ -292,7 +292,7 @@ describe("a binding", () => {
 it("what needs Redis says so, and sends nothing", async () => {
   const { counts, store } = failingAtFirst();
   await expect(createLocks({ store }).transaction("name", [], () => [])).rejects.toMatchObject(
-    invalid("needs the store of one Redis database"),
+    invalid("needs a single Redis database"),
   );
   const script = { name: "mine", source: "return 1", digest: "", keyLockingDigest: "" };
   await expect(store.run(script, [], [])).rejects.toMatchObject(invalid("need Redis"));

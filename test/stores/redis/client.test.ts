@@ -124,7 +124,7 @@ describe("a client", () => {
     await subscriber.subscribe("channel");
     await expect(run(ioredisStore(subscriber))).rejects.toMatchObject(refused("client.duplicate()"));
     const monitor = await clients.ioredis(server).monitor();
-    await expect(run(ioredisStore(monitor))).rejects.toMatchObject(refused("a client of its own"));
+    await expect(run(ioredisStore(monitor))).rejects.toMatchObject(refused("its own client"));
     monitor.disconnect();
   });
 

@@ -71,7 +71,7 @@ describe.each(Object.entries(stores))("over %s", (_, connect) => {
     "an ACL user without the needed rights (%s) gets an error that says so",
     async (username) => {
       const store = connect({ port: server.port, username, password: SECRETS.password });
-      expect(await refusal(store)).toMatchObject(says("unauthorized", "use one with full access"));
+      expect(await refusal(store)).toMatchObject(says("unauthorized", "grant full access"));
     },
   );
 
@@ -153,7 +153,7 @@ describe.each(Object.entries(stores))("over %s, errors of other servers", (_, co
       "Redis 6.2 or newer",
     ],
     ["a server of a cluster", ["MOVED 1234 10.0.0.1:6379"], "refused", "use new Cluster"],
-    ["a proxy that lost its server", ["upstream failure"], "unavailable", "did not answer"],
+    ["a proxy that lost its server", ["upstream failure"], "unavailable", "didn't respond"],
   ];
   test.each(cases)("%s", async (_, errors, code, cure) => {
     expect(await refusal(connect(await answering(...errors)))).toMatchObject(says(code, cure));

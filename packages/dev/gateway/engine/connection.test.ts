@@ -66,7 +66,7 @@ test("says if another kind of server answers", async () => {
   const connection = await Connection.open(`redis://${url}`);
   const failure = await connection.send(["PING"]).catch((error) => error);
   expect(failure).toBeInstanceOf(EngineUnavailableError);
-  expect(failure.message).toContain("this is no Redis server");
+  expect(failure.message).toContain("the reply is not in the Redis protocol");
 });
 
 const read = (...chunks: Buffer[]): Reply[] => {

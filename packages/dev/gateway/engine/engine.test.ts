@@ -41,7 +41,7 @@ describe.each(ENGINES)("the gateway's own engine, $name", ({ name: _, ...own }) 
     for (const pid of before) process.kill(pid, "SIGKILL");
     expect(await inFlight).toMatchObject({
       status: 503,
-      json: { error: expect.stringMatching(/^ERR the engine/) },
+      json: { error: expect.stringMatching(/^ERR the Redis server/) },
     });
     expect(await gateway.wire.run("SET", "k", "v")).toMatchObject({ status: 200 });
     expect(enginesOf(process.pid)).not.toEqual(before);
@@ -135,7 +135,7 @@ describe.skipIf(realRedis() === null)("a Redis server by URL", () => {
     await server.kill();
     expect(await gateway.wire.run("INCR", "n")).toMatchObject({
       status: 503,
-      json: { error: expect.stringMatching(/^ERR the engine/) },
+      json: { error: expect.stringMatching(/^ERR the Redis server/) },
     });
     await server.restart();
     expect((await gateway.wire.run("INCR", "n")).json).toEqual({ result: 1 });

@@ -57,7 +57,7 @@ describe("formatHistory", () => {
       " 99.000  a       a1   lost",
       '103.000  server       "x" a1 #7 expired',
       "104.000  a       a1   releasing",
-      "105.000  a       a1   release answered: expired",
+      "105.000  a       a1   release returned: expired",
       "110.000  quiet        no more faults",
       "200.000  end          end, 0 keys left",
     ]);
@@ -94,10 +94,10 @@ describe("the check `well-formed`", () => {
   it.each<[string, HistoryEvent[]]>([
     ['"quiet" at 5 comes after 10', [a1.asks(10), quiet(5)]],
     ['"quiet" at NaN comes after 10', [a1.asks(10), quiet(Number.NaN)]],
-    ['op a1 is "lost" but was not invoked', [a1.lost(10)]],
-    ['op a1 is "lost" but was not invoked', [a1.lost(10), a1.asks(10)]],
+    ['op a1 has the event "lost" but was not invoked first', [a1.lost(10)]],
+    ['op a1 has the event "lost" but was not invoked first', [a1.lost(10), a1.asks(10)]],
     ["op a1 was invoked twice", [a1.asks(10), a1.asks(10)]],
-    ["op a1 has 2 fences for 1 names", [a1.asks(10), a1.granted(10, 20, 1, 2)]],
+    ["op a1 has 2 fencing tokens for 1 locks", [a1.asks(10), a1.granted(10, 20, 1, 2)]],
   ])("reports: %s", (text, events) => {
     expect(verdict("well-formed", events)).toEqual([`invalid history: ${text}`]);
   });

@@ -52,7 +52,7 @@ const options = (url: string, more: Partial<AlertsOptions> = {}): AlertsOptions 
 describe("addresses of webhooks", () => {
   test.each(INSIDE)("%s is inside the network, and refused unless allowed", (host) => {
     expect(isInside(new URL(`https://${host}/`).hostname)).toBe(true);
-    expect(() => checkAlerts(options(`https://${host}/`))).toThrow(/webhook 1 is inside the network/);
+    expect(() => checkAlerts(options(`https://${host}/`))).toThrow(/webhook 1 has a private network address/);
     expect(() => checkAlerts(options(`http://${host}/`, { allowInside: true }))).not.toThrow();
   });
   test.each(OUTSIDE)("%s is outside the network", (host) => {
@@ -67,10 +67,10 @@ test("invalid settings are refused, and the error contains no URL", () => {
   const wrong: [Partial<AlertsOptions>, RegExp][] = [
     [{ webhooks: [] }, /webhooks must be a list/],
     [{ webhooks: [{ url: secret }] }, /needs a secret/],
-    [{ webhooks: [{ url: secret.replace("//", "//user:pass@"), kind: "slack" }] }, /no user or password/],
+    [{ webhooks: [{ url: secret.replace("//", "//user:pass@"), kind: "slack" }] }, /must not have a username or password/],
     [{ dashboardUrl: "locks" }, /dashboardUrl/],
     [{ heldMs: 5 }, /heldMs must be/],
-    [{ held: 5 } as Partial<AlertsOptions>, /no setting "held"/],
+    [{ held: 5 } as Partial<AlertsOptions>, /unknown setting: "held"/],
   ];
   for (const [more, message] of wrong) {
     const check = () => checkAlerts(options(secret, more));

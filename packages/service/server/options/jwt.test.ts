@@ -49,6 +49,6 @@ test.each<[string, Partial<JwtIssuer>]>([
 });
 
 test("two issuers with the same name or URL are refused as misconfigured", () => {
-  expect(() => checked(shared, shared)).toThrow(/different issuers/);
-  expect(() => checked(shared, { ...shared, issuer: `${ISSUER}two` })).toThrow(/different names/);
+  expect(() => checked(shared, shared)).toThrow(/duplicate issuers/);
+  expect(() => checked(shared, { ...shared, issuer: `${ISSUER}two` })).toThrow(/duplicate names/);
 });

@@ -51,10 +51,10 @@ test("a page reloaded during an outage keeps the key and continues", async ({ sc
   const { key } = await scene.makeKey("locks:read");
   await visit.signIn({ key });
   await page.getByRole("heading", { name: "Locks" }).waitFor();
-  const json = { code: "unavailable", detail: "The database does not answer.", status: 503 };
+  const json = { code: "unavailable", detail: "The database is not responding.", status: 503 };
   await page.route("**/v1/me", (route) => route.fulfill({ status: 503, json }));
   await page.reload();
-  await page.getByText("The database does not answer.").waitFor();
+  await page.getByText("The database is not responding.").waitFor();
   expect(await page.getByLabel("API key").count()).toBe(0);
   await page.unroute("**/v1/me");
   await page.getByRole("heading", { name: "Locks" }).waitFor();

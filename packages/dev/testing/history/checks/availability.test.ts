@@ -11,7 +11,7 @@ describe("the check `outages`", () => {
 
   it("reports a renewed lease that is lost although the outage ended in time", () => {
     expect(check(outage(6000))).toEqual([
-      "op a1 (client a) lost its renewed lease at 9900, though its server had answered every request since 6000",
+      "op a1 (client a) lost its renewed lease at 9900, though its server had responded to every request since 6000",
     ]);
     expect(check(outage(9000))).toEqual([]);
   });
@@ -38,7 +38,7 @@ describe("the check `availability`", () => {
 
   it("reports a call that blames a healthy server", () => {
     expect(check()).toEqual([
-      "op a1 (client a) was told at 1100 that the server did not answer, though there was no fault",
+      "op a1 (client a) was told at 1100 that the server was unavailable, though there was no fault",
     ]);
     expect(check(fault(900, "nothing"))).toEqual([]);
   });
@@ -50,7 +50,7 @@ describe("the check `availability`", () => {
       { ...a1.unknown(9000), unavailable: true },
     ];
     expect(verdict("availability", events, { promptMs: 100, aftermathMs: 500, tryMs: 5000 })).toEqual([
-      "op a1 (client a) did not want to wait, and was told only after 9000 ms that the server did not answer",
+      "op a1 (client a) was a non-waiting call, but took 9000 ms to report that the server was unavailable",
     ]);
   });
 

@@ -48,10 +48,10 @@ describe("the check `conversions`", () => {
 
   it("reports a conversion on the server without a request, or a second one for the same request", () => {
     expect(check("conversions", ...downgrade.filter(({ type }) => type !== "converting"))).toEqual([
-      'the server gave op a1 (client a) a weight of 1 of "x" at 25, which it had not requested',
+      'the server gave op a1 (client a) a weight of 1 on "x" at 25, which the holder had not requested',
     ]);
     expect(check("conversions", ...downgrade, ...back, state(90, a1.holds(900, 10)))).toEqual([
-      'the server gave op a1 (client a) a weight of 1 of "x" at 90, which it had not requested again',
+      'the server gave op a1 (client a) a weight of 1 on "x" at 90, which the holder had not requested again',
     ]);
   });
 
@@ -59,7 +59,7 @@ describe("the check `conversions`", () => {
     const asked = upgrade.slice(0, 4);
     const beside = state(15, a1.holds(900, 1), b1.holds(900, 2));
     expect(check("conversions", ...asked, a1.refused(30))).toEqual([
-      'op a1 (client a) was refused another weight of "x" at 30, though it was the only holder from 20 on',
+      'op a1 (client a) was not allowed to change its weight on "x" at 30, though it was the only holder since 20',
     ]);
     const before = [...asked.slice(0, 3), beside, ...asked.slice(3)];
     expect(check("conversions", ...before, a1.refused(30))).toEqual([]);
@@ -79,21 +79,21 @@ describe("the weight that a holder relies on", () => {
     const besides = [a1.asks(0, reader), b1.asks(0, reader), ...both, a1.converting(20, ALL)];
     expect(check("exclusion", ...besides, a1.refused(30))).toEqual([]);
     expect(check("exclusion", ...besides, a1.converted(30))).toEqual([
-      'op a1 (client a) relied on "x" from 30 until 800 while op b1 (client b) did until 700',
+      'op a1 (client a) relied on "x" from 30 until 800 while op b1 (client b) relied on it until 700',
     ]);
   });
 
   it("is that of the server's lease, as is the fence", () => {
     const told = upgrade.filter((event) => event.type !== "server" || event.at < 20);
     expect(check("agreement", ...told)).toEqual([
-      'op a1 (client a) relied on "x" from 30 until 800, but the server did not hold it',
-      'op a1 (client a) got fence 2 for "x", which the server did not issue to it',
+      'op a1 (client a) relied on "x" from 30 until 800, but the server had no such lease',
+      'op a1 (client a) got fencing token 2 for "x", which the server did not issue to it',
     ]);
     const gap = downgrade.flatMap((event) =>
       event.type === "server" && event.at === 25 ? [state(22), { ...event, at: 26 }] : [event],
     );
     expect(check("agreement", ...gap)).toEqual([
-      'op a1 (client a) relied on "x" from 20 until 800, but the server removed it at 22',
+      'op a1 (client a) relied on "x" from 20 until 800, but the server removed the lease at 22',
     ]);
   });
 });
@@ -108,8 +108,8 @@ describe("the fence of a converted lease", () => {
           : event,
     );
     expect(check("fences", ...same)).toEqual([
-      'the server gave op a1 (client a) more weight of "x" without a new fence (1)',
-      'the lock gave op a1 (client a) fence 1 of "x" after fence 1 to op a1 (client a)',
+      'the server gave op a1 (client a) more weight on "x" without a new fencing token (1)',
+      'the lock gave op a1 (client a) fencing token 1 for "x" after giving token 1 to op a1 (client a)',
     ]);
     const other = [b1.asks(0, reader), b1.granted(3, 50, 7), b1.releasing(4)];
     expect(check("fences", ...other, ...upgrade.filter(({ type }) => type !== "server"))).toHaveLength(2);
@@ -126,7 +126,7 @@ describe("the fence of a converted lease", () => {
     const unanswered = [a1.converting(20, 1), ...reads, a1.converting(50, ALL), a1.converting(60, 1)];
     expect(check("fences", ...writes, ...unanswered, a1.converted(70, 3))).toEqual([]);
 
-    const older = ['the lock gave op a1 (client a) fence 3 of "x" after fence 5 to op b1 (client b)'];
+    const older = ['the lock gave op a1 (client a) fencing token 3 for "x" after giving token 5 to op b1 (client b)'];
     expect(check("fences", ...writes, ...reads, a1.converting(60, 1), a1.converted(70, 3))).toEqual(older);
     // A writer's token must exceed every reader's, regardless of when it was requested.
     const upgrades = [a1.converting(20, ALL), ...reads, a1.converting(60, ALL), a1.converted(70, 3)];

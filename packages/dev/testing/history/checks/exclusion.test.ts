@@ -9,7 +9,7 @@ describe("the check `exclusion`", () => {
 
   it("reports a lease that begins before another one expires, is released or lost", () => {
     expect(check(first, b1.granted(90, 200))).toEqual([
-      'op b1 (client b) relied on "x" from 90 until 200 while op a1 (client a) did until 100',
+      'op b1 (client b) relied on "x" from 90 until 200 while op a1 (client a) relied on it until 100',
     ]);
     expect(check(a1.granted(10, 90), b1.granted(90, 200))).toEqual([]);
     expect(check(first, a1.releasing(90), b1.granted(90, 200))).toEqual([]);
@@ -24,7 +24,7 @@ describe("the check `exclusion`", () => {
     ];
     expect(verdict("exclusion", three(1))).toEqual([]);
     expect(verdict("exclusion", three(2))).toEqual([
-      'op c1 (client c) relied on "x" from 10 until 100 while op a1 (client a) did until 100 and 1 more did too',
+      'op c1 (client c) relied on "x" from 10 until 100 while op a1 (client a) relied on it until 100 and 1 more also relied on it',
     ]);
   });
 
@@ -55,7 +55,7 @@ describe("the check `renewal`", () => {
     ];
     expect(check(...renewed(90, 190))).toEqual([]);
     expect(check(...renewed(50, 210))).toEqual([
-      'the server holds "x" for op a1 (client a) until 210, longer than 100 from 50, the longest TTL it requested',
+      'the server holds "x" for op a1 (client a) until 210, which exceeds the longest requested TTL (100 ms from 50)',
     ]);
   });
 
@@ -75,7 +75,7 @@ describe("the check `renewal`", () => {
     };
     expect(until(1050)).toEqual([]);
     expect(until(1100)).toEqual([
-      'the server holds "x" for op a1 (client a) until 1100, though it may last at most 1000',
+      'the server holds "x" for op a1 (client a) until 1100, though the lease is limited to 1000 ms',
     ]);
     expect(until(1100, a1.extending(500, 100))).toEqual([]);
     expect(until(1100, fault(900, "nothing", { client: "a" }))).toEqual([]);

@@ -19,9 +19,9 @@ describe("the check `fences`, by clients", () => {
   it("reports a fence that is not greater than the previous one, whatever the faults", () => {
     expect(turns(1, 2)).toEqual([]);
     expect(turns(2, 1)).toEqual([
-      'the lock gave op b1 (client b) fence 1 of "x" after fence 2 to op a1 (client a)',
+      'the lock gave op b1 (client b) fencing token 1 for "x" after giving token 2 to op a1 (client a)',
     ]);
-    expect(turns(2, 2)).toEqual(['op b1 (client b) got fence 2 of "x", which op a1 (client a) has']);
+    expect(turns(2, 2)).toEqual(['op b1 (client b) got fencing token 2 for "x", which op a1 (client a) already has']);
     for (const breaks of ["nothing", "order", "exclusion"] as const)
       expect(turns(2, 1, fault(25, breaks)), breaks).toHaveLength(1);
     for (const fence of [Number.NaN, 1.5, 2 ** 60]) expect(turns(1, fence), `${fence}`).toHaveLength(1);
@@ -87,10 +87,10 @@ describe("the check `fences`, by server states", () => {
   it("reports a fence that is not greater than all earlier ones", () => {
     expect(verdict("fences", [...asked, ...states(1, 2, 3)])).toEqual([]);
     expect(verdict("fences", [...asked, ...states(1, 3, 2)])).toEqual([
-      'the server gave op c1 (client c) fence 2 of "x" after fence 3 to op b1 (client b)',
+      'the server gave op c1 (client c) fencing token 2 for "x" after giving token 3 to op b1 (client b)',
     ]);
     expect(verdict("fences", [...asked, ...states(1, 2, 1)])).toEqual([
-      'the server gave fence 1 of "x" to op a1 (client a) and to op c1 (client c)',
+      'the server gave fencing token 1 for "x" to both op a1 (client a) and op c1 (client c)',
     ]);
   });
 
@@ -110,7 +110,7 @@ describe("the check `effects`", () => {
 
   it("reports an accepted write with an older fence", () => {
     expect(check(b1.writes(70, 2), a1.writes(80, 1))).toEqual([
-      'a write of op a1 (client a) to "x" with fence 1 was accepted after one of op b1 (client b) with fence 2',
+      'a write by op a1 (client a) to "x" with fencing token 1 was accepted after a write by op b1 (client b) with token 2',
     ]);
     expect(check(a1.writes(65, 1), b1.writes(70, 2), b1.writes(80, 2))).toEqual([]);
     expect(check(b1.writes(70, 2), a1.writes(80, 1, false)), "refused").toEqual([]);

@@ -15,13 +15,13 @@ describe("the check `agreement`", () => {
 
   it("reports reliance on what the server does not hold, or holds only for a part of the time", () => {
     expect(check(held, a1.granted(20, 110, 1))).toEqual([
-      'op a1 (client a) relied on "x" from 20 until 110, but the server removed it at 100',
+      'op a1 (client a) relied on "x" from 20 until 110, but the server removed the lease at 100',
     ]);
     expect(check(relies, server(30, [a1.holds(100, 1)]))).toEqual([
-      'op a1 (client a) relied on "x" from 20 until 90, but the server held it only from 30',
+      'op a1 (client a) relied on "x" from 20 until 90, but the lease did not start on the server until 30',
     ]);
     expect(check(server(5, []), a1.granted(20, 90))).toEqual([
-      'op a1 (client a) relied on "x" from 20 until 90, but the server did not hold it',
+      'op a1 (client a) relied on "x" from 20 until 90, but the server had no such lease',
     ]);
     const gap = [server(10, [a1.holds(50, 1)]), relies, server(60, [a1.holds(100, 1)])];
     expect(check(...gap)).toHaveLength(1);
@@ -29,7 +29,7 @@ describe("the check `agreement`", () => {
 
   it("reports a fence that the server did not issue", () => {
     expect(check(held, a1.granted(20, 90, 2))).toEqual([
-      'op a1 (client a) got fence 2 for "x", which the server did not issue to it',
+      'op a1 (client a) got fencing token 2 for "x", which the server did not issue to it',
     ]);
   });
 
@@ -59,7 +59,7 @@ describe("the check `answers`", () => {
     const held = [server(5, [a1.holds(100, 1)]), a1.granted(10, 90, 1)];
     const [letGo, gone, answer] = [a1.releasing(20), server(25, []), a1.released(30, "lost")];
     expect(check(...held, letGo, gone, answer)).toEqual([
-      'op a1 (client a) was told that it lost its lease of "x", but its own release ended it at 25',
+      'op a1 (client a) was told that it lost its lease on "x", but its own release ended it at 25',
     ]);
     expect(check(...held, letGo, gone, a1.released(30, "released"))).toEqual([]);
     expect(check(...held, server(15, []), letGo, answer)).toEqual([]);
@@ -73,7 +73,7 @@ it("the check `capacity` adds up the weights of live holders, whatever the fault
   expect(verdict("capacity", [both(1, 100)])).toEqual([]);
   expect(verdict("capacity", [both(2, 50)])).toEqual([]);
   expect(verdict("capacity", [a1.asks(0), fault(5, "exclusion"), both(2, 100)])).toEqual([
-    'the server holds "x" for op a1 (client a) and op b1, with a weight of 4 and a capacity of 3',
+    'the server holds "x" for op a1 (client a) and op b1, with a total weight of 4, which exceeds the capacity of 3',
   ]);
 });
 
@@ -85,7 +85,7 @@ describe("the check `lasting`", () => {
 
   it("reports a lease that ends too early", () => {
     expect(check(asked, gets, loses)).toEqual([
-      "op a1 (client a) was granted its lease at 110 and lost it at 1110, though it should have lasted 5000 and there was no fault",
+      "op a1 (client a) was granted its lease at 110 and lost it at 1110, though it should have lasted 5000 ms and there was no fault",
     ]);
     expect(check(asked, gets, a1.lost(5000))).toEqual([]);
     expect(verdict("lasting", [asked, gets, loses]), "without promptMs").toEqual([]);
@@ -108,10 +108,10 @@ describe("the check `loss`", () => {
   it("reports a loss that the holder learns of late or never", () => {
     expect(check(a1.lost(90))).toEqual([]);
     expect(check()).toEqual([
-      "op a1 (client a) could rely on its lease until 100, and it never learned of the loss",
+      "op a1 (client a) had a lease that was only valid until 100, but it never detected the loss",
     ]);
     expect(check(a1.lost(130))).toEqual([
-      "op a1 (client a) could rely on its lease until 100, and it learned of the loss only at 130",
+      "op a1 (client a) had a lease that was only valid until 100, but it did not detect the loss until 130",
     ]);
     expect(check(a1.lost(103)), "within the tolerance").toEqual([]);
     expect(verdict("loss", [...held, a1.lost(103), end(1000)], { toleranceMs: 2 })).toHaveLength(1);
@@ -130,11 +130,11 @@ describe("the check `loss`", () => {
 
     it("reports an extension before the notice, and a successful release after the loss", () => {
       expect(check(frozen, a1.extended(501, 600))).toEqual([
-        "op a1 (client a) could rely on its lease until 100, and its lease was extended at 501",
+        "op a1 (client a) had a lease that was only valid until 100, but its lease was extended at 501",
       ]);
       expect(check(frozen, a1.lost(500), a1.extended(501, 600))).toEqual([]);
       expect(check(frozen, a1.releasing(501), a1.released(510))).toEqual([
-        "op a1 (client a) could rely on its lease until 100, and its release reported success after that",
+        "op a1 (client a) had a lease that was only valid until 100, but its release reported success after that",
       ]);
     });
 

@@ -11,12 +11,12 @@ describe("the check `leftovers`, after the last fault", () => {
     const events = [quiet(10), server(20, [a1.holds(400, 1)]), a1.failed(100)];
     expect(check(...events, server(150, []))).toEqual([]);
     expect(check(...events, server(160, []))).toEqual([
-      'op a1 (client a) ended as failed at 100, and holds "x" until 160',
+      'op a1 (client a) ended with the outcome failed at 100, but still holds "x" until 160',
     ]);
-    expect(check(...events)).toEqual(['op a1 (client a) ended as failed at 100, and holds "x" until 400']);
+    expect(check(...events)).toEqual(['op a1 (client a) ended with the outcome failed at 100, but still holds "x" until 400']);
     expect(check(quiet(10), server(20, [a1.holds(140, 1)]), a1.failed(100))).toEqual([]);
     expect(check(quiet(10), waits, a1.unknown(100))).toEqual([
-      'op a1 (client a) ended as unknown at 100, and waits for "x" until 1000',
+      'op a1 (client a) ended with the outcome unknown at 100, but still waits for "x" until 1000',
     ]);
   });
 
@@ -37,7 +37,7 @@ describe("the check `leftovers`, if the history contains all faults", () => {
   it("reports data after promptMs without a fault, and later after a fault", () => {
     expect(prompt(held, a1.failed(100), server(149, []))).toEqual([]);
     expect(prompt(held, fault(120, "nothing", { client: "b" }), a1.failed(100), server(160, []))).toEqual([
-      'op a1 (client a) ended as failed at 100, and holds "x" until 160',
+      'op a1 (client a) ended with the outcome failed at 100, but still holds "x" until 160',
     ]);
     const late = [held, a1.failed(100), fault(120, "nothing", { client: "a", until: 140 })];
     expect(prompt(...late, server(325, []))).toEqual([]);
@@ -57,7 +57,7 @@ describe("the check `leftovers`, if the history contains all faults", () => {
       return verdict("leftovers", events, { ...measures, placesEnd: true });
     };
     expect(left(40)).toEqual([]);
-    expect(left(100)).toEqual(['op a1 (client a) ended as failed at 100, and waits for "x" until 202']);
+    expect(left(100)).toEqual(['op a1 (client a) ended with the outcome failed at 100, but still waits for "x" until 202']);
   });
 
   it("ignores data that appears after the server refused the client", () => {
@@ -83,7 +83,7 @@ describe("the check `leftovers`, if the history contains all faults", () => {
       return prompt(held, ...ends, server(goneAt, []));
     };
     expect(letGo("released", 110)).toEqual([
-      'op a1 (client a) got the answer released to its release at 100, and holds "x" until 110',
+      'op a1 (client a) finished releasing (outcome: released) at 100, but still holds "x" until 110',
     ]);
     expect(letGo("unknown", 110)).toEqual([]);
     expect(letGo("unknown", 160)).toHaveLength(1);

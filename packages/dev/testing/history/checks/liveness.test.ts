@@ -8,7 +8,7 @@ describe("the check `liveness`", () => {
 
   it("reports a call that does not end after the last fault", () => {
     expect(check()).toEqual([
-      "op a1 (client a) was invoked at 0 and never ended, though there was no fault from 10 on",
+      "op a1 (client a) was invoked at 0 and never ended, though there were no faults after 10",
     ]);
     for (const ends of [a1.granted(900, 950), a1.failed(900), a1.unknown(900)])
       expect(check(ends), ends.type).toEqual([]);
@@ -21,7 +21,7 @@ describe("the check `liveness`", () => {
       verdict("liveness", [...open, ...events], { livenessMs });
     expect(within(190, a1.failed(200))).toEqual([]);
     expect(within(180, a1.failed(200))).toEqual([
-      "op a1 (client a) was invoked at 0 and ended only at 200, though there was no fault from 10 on",
+      "op a1 (client a) was invoked at 0 and did not end until 200, though there were no faults after 10",
     ]);
     expect(within(180, end(100))).toHaveLength(1);
     expect(within(180)).toEqual([]);
@@ -36,7 +36,7 @@ describe("the check `liveness`, if the history contains all faults", () => {
   it("reports a call that waits for longer than waitMs", () => {
     expect(check(a1.failed(1100))).toEqual([]);
     expect(check(a1.failed(1200))).toEqual([
-      "op a1 (client a) was invoked at 0 to wait for at most 1000, and ended only at 1200",
+      "op a1 (client a) was invoked at 0 with a maximum wait of 1000 ms, but did not end until 1200",
     ]);
     expect(check(a1.granted(1200, 2000))).toHaveLength(1);
     expect(check(fault(500, "nothing", { only: "notifications" }), a1.failed(1200))).toHaveLength(1);

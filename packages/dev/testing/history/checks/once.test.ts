@@ -9,9 +9,9 @@ describe("the check `once`", () => {
   it("reports a call that is granted twice, or after it failed", () => {
     const grant = a1.granted(20, 90, 1);
     expect(check(grant)).toEqual([]);
-    expect(check(grant, grant)).toEqual(["op a1 (client a) was granted twice"]);
+    expect(check(grant, grant)).toEqual(["op a1 (client a) was granted the lock twice"]);
     expect(check(a1.failed(10), grant)).toEqual([
-      "op a1 (client a) was granted after it had ended as failed",
+      "op a1 (client a) was granted the lock after it had ended with the outcome failed",
     ]);
   });
 
@@ -19,7 +19,7 @@ describe("the check `once`", () => {
     const first = server(10, [a1.holds(50, 1, attempt("i"))]);
     const again = (id: string) => server(70, [a1.holds(90, 2, attempt(id))]);
     expect(check(first, server(60, []), again("i"))).toEqual([
-      'the server held "x" for op a1 (client a) again at 70, for the same attempt with fence 2 after 1',
+      'the server held "x" for op a1 (client a) again at 70, for the same attempt with fencing token 2 after token 1',
     ]);
     expect(check(first, server(60, []), again("ii"))).toEqual([]);
     expect(check(first, fault(60, "exclusion"), server(60, []), again("i"))).toEqual([]);
@@ -63,16 +63,16 @@ describe("the check `withdrawals`", () => {
   it("reports a cancellation without an effect", () => {
     expect(check(held, server(20, []), a1.withdrawn(20), server(30, [], ["b1"]))).toEqual([]);
     expect(check(held, a1.withdrawn(20), server(30, []))).toEqual([
-      'op a1 (client a) was cancelled for "x" at 20, but holds it at 20',
+      'op a1 (client a) had its request for "x" canceled at 20, but still holds the lock at 20',
     ]);
     expect(check(server(5, [b1.holds(100, 1)], ["a1"]), a1.withdrawn(20))).toEqual([
-      'op a1 (client a) was cancelled for "x" at 20, but waits for it at 20',
+      'op a1 (client a) had its request for "x" canceled at 20, but still waits for the lock at 20',
     ]);
   });
 
   it("reports a cancelled attempt that a late request restores, unless the server lost data", () => {
     expect(check(a1.withdrawn(20), late)).toEqual([
-      'op a1 (client a) was cancelled for "x" at 20, but holds it at 30',
+      'op a1 (client a) had its request for "x" canceled at 20, but still holds the lock at 30',
     ]);
     expect(check(a1.withdrawn(20), fault(25, "exclusion"), late)).toEqual([]);
   });

@@ -10,7 +10,7 @@ describe("the check `whole-lease`", () => {
 
   it("reports a lease that is shorter on the server, even if it says so and is extended later", () => {
     expect(check(reserved, a1.granted(110, 290, 1), server(150, [a1.holds(1150, 1)]))).toEqual([
-      'op a1 (client a) asked for 1000 ms of "x" and got its lease at 110, but the server held it only until 300',
+      'op a1 (client a) requested a TTL of 1000 ms on "x" and got its lease at 110, but the server held it only until 300',
     ]);
   });
 
@@ -43,7 +43,7 @@ describe("the check `views`", () => {
 
   it("reports more weight or more time", () => {
     expect(check(a1.observed(30, 490, 2))).toEqual([
-      'a view of op a1 (client a) showed a weight of 2 of "x" for 460 ms at 30, but the server held a weight of 1 for 470 ms',
+      'a view of the lease held by op a1 (client a) showed a weight of 2 on "x" for 460 ms at 30, but the server held a weight of 1 for 470 ms',
     ]);
     expect(check(a1.observed(30, 501))).toHaveLength(1);
   });
@@ -65,7 +65,7 @@ describe("the check `lock-delay`", () => {
   it("reports a grant during the delay", () => {
     expect(check(server(700, [b1.holds(900, 2)]))).toEqual([]);
     expect(check(server(200, [b1.holds(900, 2)]))).toEqual([
-      'op b1 (client b) was granted "x" at 200, though the lease of op a1 (client a) had expired at 100 with a lock-delay of 600',
+      'op b1 (client b) was granted "x" at 200, though the lease held by op a1 (client a) had expired at 100 and its lock delay of 600 ms had not passed',
     ]);
   });
 

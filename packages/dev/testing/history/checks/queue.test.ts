@@ -39,10 +39,10 @@ describe("the check `queue`", () => {
 
   it("reports waiters that change their order", () => {
     expect(check(server(10, held, ["b1", "c1", "d1"]), server(20, held, ["b1", "d1", "c1"]))).toEqual([
-      'op c1 (client c) fell behind others in the queue of "x" at 20',
+      'op c1 (client c) fell behind others in the queue for "x" at 20',
     ]);
     expect(check(two, server(20, held, ["b1", "d1", "c1"]))).toEqual([
-      'op d1 (client d) was added ahead of others in the queue of "x" at 20',
+      'op d1 (client d) was added ahead of others in the queue for "x" at 20',
     ]);
   });
 
@@ -52,9 +52,9 @@ describe("the check `queue`", () => {
         server(10, held, [], { queue: [{ op: "b1", attempt: before }, { op: "c1" }] }),
         server(20, held, [], { queue: [{ op: "c1" }, { op: "b1", attempt: after }] }),
       );
-    expect(again("1", "1")).toEqual(['op b1 (client b) fell behind others in the queue of "x" at 20']);
+    expect(again("1", "1")).toEqual(['op b1 (client b) fell behind others in the queue for "x" at 20']);
     expect(again("1", "2")).toEqual([
-      'op b1 (client b) was removed without a grant from the queue of "x" at 20',
+      'op b1 (client b) never got the lock but was removed from the queue for "x" at 20',
     ]);
   });
 
@@ -78,7 +78,7 @@ describe("the check `queue`", () => {
       ["it is granted the lock later", b1.granted(60, 90, 2)],
     ])("is reported even if %s", (_, other) => {
       expect(vanishes(other)).toEqual([
-        'op b1 (client b) was removed without a grant from the queue of "x" at 50',
+        'op b1 (client b) never got the lock but was removed from the queue for "x" at 50',
       ]);
     });
 
@@ -106,7 +106,7 @@ describe("the check `overtaking`", () => {
   it("reports a grant to a later call ahead of a waiter", () => {
     expect(check(fenced(1, 2))).toEqual([]);
     expect(check(fenced(2, 1))).toEqual([
-      'op b1 (client b) was granted "x" before op a1 (client a), which was in the queue before its call',
+      'op b1 (client b) was granted "x" before op a1 (client a), though the latter was already queued when the former started',
     ]);
     expect(check(fenced(2, 1), {}, fault(30, "nothing", { client: "b" }))).toHaveLength(1);
     expect(check(fenced(2, 1), {}, fault(5, "nothing", { client: "a" }))).toHaveLength(1);

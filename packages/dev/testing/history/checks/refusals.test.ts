@@ -18,7 +18,7 @@ describe("the check `refusals`", () => {
 
   it("reports the refusal of a free name", () => {
     expect(check("b1", server(20, []))).toEqual([
-      'op b1 (client b) was refused "x" at 60, though nobody else held it or waited',
+      'op b1 (client b) was denied "x" at 60, with no other holders or waiters',
     ]);
   });
 

@@ -22,7 +22,7 @@ describe("the check `successors`", () => {
   it("allows two claim windows if the dead were one client", () => {
     expect(check("a2", 1200)).toEqual([]);
     expect(check("a2", 1300)).toEqual([
-      'the leases of dead clients on "x" ended at 1000, and op b1 (client b) still waited behind 2 of their calls at 1210',
+      `dead clients' leases on "x" ended at 1000, but op b1 (client b) was still waiting behind 2 calls from dead clients at 1210`,
     ]);
   });
 
@@ -43,7 +43,7 @@ describe("the check `last-look`", () => {
 
   it("reports a timeout while the name is reserved for the waiter, even if its notification was lost", () => {
     expect(check(reserved, fault(800, "nothing", { only: "notifications" }))).toEqual([
-      'op a1 (client a) timed out at 1000, though it could have had "x" since 950 or earlier',
+      'op a1 (client a) timed out at 1000, though "x" had been available to it since at least 950',
     ]);
   });
 

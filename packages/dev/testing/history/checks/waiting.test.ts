@@ -13,7 +13,7 @@ describe("the check `claims`", () => {
   it("reports a grant to a waiter for longer than the claim window", () => {
     expect(check(letIn, server(70, []))).toEqual([]);
     expect(check(long)).toEqual([
-      'op a1 (client a) was granted "x" from the queue at 50 until 100, longer than the claim window of 20',
+      'op a1 (client a) was granted "x" from the queue at 50 until 100, longer than the claim window of 20 ms',
     ]);
     expect(check(fault(50, "exclusion"), long)).toEqual([]);
   });
@@ -26,7 +26,7 @@ describe("the check `claims`", () => {
 
   it("reports a longer lease if the client never claimed it", () => {
     expect(check(letIn, longer)).toEqual([
-      'op a1 (client a) was granted "x" from the queue at 50 and kept until 160, longer than the claim window of 20, though its client never claimed it',
+      'op a1 (client a) was granted "x" from the queue at 50 and kept it until 160, longer than the claim window of 20 ms, though its client never claimed it',
     ]);
     expect(check(letIn, a1.granted(55, 69, 2), longer)).toEqual([]);
     expect(check(letIn, longer, a1.granted(155, 169, 3))).toHaveLength(1);
@@ -102,7 +102,7 @@ describe("the check `places`", () => {
     const late = server(120, [a1.holds(140, 2)]);
     expect(check({}, taken, server(110, [a1.holds(130, 2)]))).toEqual([]);
     expect(check({}, taken, late)).toEqual([
-      'op a1 (client a) was granted "x" at 120 though it had joined the queue at 10 for at most 100',
+      'op a1 (client a) was granted "x" at 120 though it had joined the queue at 10 with a maximum wait of 100 ms',
     ]);
     expect(check({ waitMs: 200 }, taken, late)).toEqual([]);
     expect(check({}, taken, server(120, [a1.holds(620, 2)]))).toEqual([]);
@@ -134,7 +134,7 @@ describe("the check `places`", () => {
     const third = server(10, [], ["c1", "d1", "a1"]);
     expect(check({ maxWaiters: 3 }, third)).toEqual([]);
     expect(check({ maxWaiters: 2 }, third, server(20, [], ["c1", "d1", "a1", "e1"]))).toEqual([
-      'op a1 (client a) joined the queue of "x" behind 2 others, and allowed no more than 1',
+      'op a1 (client a) joined the queue for "x" behind 2 others, though its maxWaiters allows at most 1 ahead of it',
     ]);
     expect(check({ maxWaiters: 1 }, server(10, [], ["a1"]), server(20, [], ["a1", "c1"]))).toEqual([]);
   });
@@ -149,7 +149,7 @@ describe("the check `wake-ups`", () => {
   it("reports a client that learns too late of its grant", () => {
     expect(check(letIn, a1.granted(210, 290, 2))).toEqual([]);
     expect(check(letIn)).toEqual([
-      'op a1 (client a) was granted "x" from the queue at 200 and did not learn of it by 305',
+      'op a1 (client a) was granted "x" from the queue at 200 but had not found out by 305',
     ]);
     expect(check(letIn, a1.granted(310, 390, 2))).toHaveLength(1);
     expect(check(letIn, server(250, [a1.holds(1250, 2)])), "confirmed").toEqual([]);

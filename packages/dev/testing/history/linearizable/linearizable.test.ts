@@ -66,7 +66,7 @@ describe("a mutex", () => {
         verdict: no,
         at: 30,
         ops: ["b1"],
-        text: 'op b1 (client b) was refused "x", though it was available at any moment from 20 until 30 and no client waited',
+        text: 'op b1 (client b) was denied "x", though it was available at any moment from 20 until 30 and no client was waiting',
       });
     });
 
