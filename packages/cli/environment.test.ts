@@ -145,7 +145,11 @@ it.each([
     `${URL}=http://eu1.upstash.io\n${TOKEN}=s3cret\n`,
     /unencrypted\. Use a URL that starts with https:/,
   ],
-  ["a Redis URL without TLS", "HOLDFAST_REDIS_URL=redis://:s3cret@eu1.upstash.io\n", /Use a URL that starts with rediss:/],
+  [
+    "a Redis URL without TLS",
+    "HOLDFAST_REDIS_URL=redis://:s3cret@eu1.upstash.io\n",
+    /Use a URL that starts with rediss:/,
+  ],
   ["a semicolon", `${URL}=${url};\n${TOKEN}=s3cret\n`, /UPSTASH_REDIS_REST_URL contains ";"/],
 ])("the error names the cause, but no secret: %s", async (_what, bytes, message) => {
   const error = await read(bytes).catch((thrown: Error) => thrown);

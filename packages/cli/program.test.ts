@@ -31,7 +31,10 @@ describe("mistakes exit with 64, without a request", () => {
     [["lock", "x"], /Put the command to run after --/],
     [["lock", "x", "--"], /Put the command to run after --/],
     [["lock", "x", "make", "--", "true"], /too many arguments/],
-    [["lock", "x", "./x.sh", "-n", "--loud"], /Put the command to run after --, for example: holdfast lock "x" -- make/],
+    [
+      ["lock", "x", "./x.sh", "-n", "--loud"],
+      /Put the command to run after --, for example: holdfast lock "x" -- make/,
+    ],
     [["run", "--job", "x", "make"], /Put the command to run after --/],
     [["lock", "x", "--shell", "--", "make", "it"], /Quote the whole command/],
     [["lock", "x", "--ttl", "5", "--", "true"], /Add a unit: 5s/],

@@ -208,7 +208,9 @@ describe("holdfast doctor with problems", () => {
     far.delayMs = 150;
     const { report, checks } = await examine({ rest: `http://127.0.0.1:${far.port}` });
     expect(checks["hand-over"]?.status).toBe("fine");
-    expect(checks.connection?.cure).toMatch(/^Each lock needs two requests, which take \d+ ms from this machine.* region/);
+    expect(checks.connection?.cure).toMatch(
+      /^Each lock needs two requests, which take \d+ ms from this machine.* region/,
+    );
     expect(report.ok).toBe(true);
   });
 

@@ -85,7 +85,9 @@ onRealEngine("holdfast lock", (fixture) => {
       await fixture.client().locks.acquire(name);
       const { code, out, err } = await cli.run(["lock", name, ...options, "--", "echo", "ran"]);
       expect({ code, out }).toEqual({ code: expected, out: "" });
-      expect(err).toMatch(/^holdfast: the lock "name-\d+" is held by someone else, last acquired \S+ ago\.\n$/);
+      expect(err).toMatch(
+        /^holdfast: the lock "name-\d+" is held by someone else, last acquired \S+ ago\.\n$/,
+      );
     });
   });
 

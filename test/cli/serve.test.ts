@@ -130,7 +130,10 @@ it("warns at the start if the database does not answer, and runs nevertheless", 
   const broken = `http://127.0.0.1:${await freePort()}`;
   const service = serve({ ...overRest(), UPSTASH_REDIS_REST_URL: broken });
   const url = await ready(service);
-  await vi.waitFor(() => expect(service.err()).toMatch(/warning: requests will fail .* didn't respond/), PATIENCE);
+  await vi.waitFor(
+    () => expect(service.err()).toMatch(/warning: requests will fail .* didn't respond/),
+    PATIENCE,
+  );
   expect((await fetch(`${url}/livez`)).status).toBe(200);
   expect((await fetch(`${url}/healthz`)).status).toBe(503);
 });

@@ -192,5 +192,7 @@ describe("nothing that a JWT creates outlives it", () => {
 
 it("the client passes on why the service refuses a token", async () => {
   const client = clientOf("ann", { scope: "openid" });
-  await expect(client.acquire(service.name())).rejects.toThrow("The token needs a scope that this service accepts");
+  await expect(client.acquire(service.name())).rejects.toThrow(
+    "The token needs a scope that this service accepts",
+  );
 });

@@ -178,7 +178,9 @@ it("a client with a store of its own warns once that it does not read HOLDFAST_N
   expect(warn).not.toHaveBeenCalled();
   createOnce({ store });
   createOnce({ store });
-  expect(warn.mock.calls).toEqual([[expect.stringMatching(/HOLDFAST_NAMESPACE is ignored.*namespace option/)]]);
+  expect(warn.mock.calls).toEqual([
+    [expect.stringMatching(/HOLDFAST_NAMESPACE is ignored.*namespace option/)],
+  ]);
 });
 
 describe("an error names the variable, and no secret", () => {

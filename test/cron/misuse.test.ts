@@ -38,7 +38,11 @@ describe("cron.run", () => {
     ["an occurrence with a line break", { occurrence: "a\nb" }, /^occurrence must be/],
     ["a number as occurrence", { occurrence: 5 }, /^occurrence must be/],
     ["an invalid Date", { occurrence: new Date(Number.NaN) }, /^occurrence must be a valid Date/],
-    ["the future", { occurrence: new Date(Date.now() + 86_400_000) }, /in the future according to this machine/],
+    [
+      "the future",
+      { occurrence: new Date(Date.now() + 86_400_000) },
+      /in the future according to this machine/,
+    ],
     ["a bad minute", { schedule: "61 * * * *" }, /its minute field, "61", is malformed or out/],
     ["a bad weekday", { schedule: "0 0 * * 9" }, /day of week field, "9"/],
     ["a word", { schedule: "0 noon * * *" }, /hour field, "noon"/],
@@ -103,7 +107,10 @@ describe("other functions of cron", () => {
   it("createCron and createOnce check their options", () => {
     for (const make of [createCron, createOnce]) {
       expectThrownMistake(() => make({ store: undefined } as never), /needs a store/);
-      expectThrownMistake(() => make({ locks: {} } as never), /needs the lock client's store: \{ locks, store \}/);
+      expectThrownMistake(
+        () => make({ locks: {} } as never),
+        /needs the lock client's store: \{ locks, store \}/,
+      );
       expectThrownMistake(
         () => make({ store, nmespace: "x" } as never),
         /unknown create(Cron|Once) option "nmespace"/,

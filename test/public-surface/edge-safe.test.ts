@@ -52,17 +52,9 @@ describe("the check of what runs at the edge finds", () => {
     ["__dirname", `export const here = () => __dirname;`, "uses __dirname"],
     ["require", `export const load = () => require("x");`, "uses require"],
     ["eval", `export const run = (code) => eval(code);`, "uses eval"],
-    [
-      "a timer started on import",
-      `setInterval(() => {}, 1000); export const a = 1;`,
-      "runs code on import",
-    ],
+    ["a timer started on import", `setInterval(() => {}, 1000); export const a = 1;`, "runs code on import"],
     ["chance taken on import", `export const id = crypto.randomUUID();`, "runs code on import"],
-    [
-      "a changed global",
-      `Array.prototype.last = function () {}; export const a = 1;`,
-      "runs code on import",
-    ],
+    ["a changed global", `Array.prototype.last = function () {}; export const a = 1;`, "runs code on import"],
   ])("%s", async (_what, code, problem) => {
     expect((await problemsOf(code)).join("\n")).toContain(problem);
   });

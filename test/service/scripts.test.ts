@@ -65,14 +65,14 @@ test("errors name the mistake, but never the key", async () => {
   const wrong: [string[], Record<string, string>, RegExp][] = [
     [["list"], { HOLDFAST_API_KEY: "" }, /Set HOLDFAST_API_KEY/],
     [["list"], { HOLDFAST_API_KEY: "a-wrong-key" }, /: 401: The API key is not valid/],
-    [
-      ["list"],
-      { HOLDFAST_URL: server.url.replace("127.0.0.1", "[::ffff:127.0.0.1]") },
-      /must use https/,
-    ],
+    [["list"], { HOLDFAST_URL: server.url.replace("127.0.0.1", "[::ffff:127.0.0.1]") }, /must use https/],
     [["list"], { HOLDFAST_URL: broken.url }, /cannot be reached/],
     [["create", "--label", "x", "--scope", "locks:everything"], {}, /--scope.*Valid scopes: locks:acquire/],
-    [["create", "--label", "x", "--scope", "locks:read", "--max-ttl", "soon"], {}, /Expected a duration such as/],
+    [
+      ["create", "--label", "x", "--scope", "locks:read", "--max-ttl", "soon"],
+      {},
+      /Expected a duration such as/,
+    ],
     [["list", "--key", "x"], {}, /unknown option '--key'/],
     [["revoke"], {}, /missing required argument 'id'/],
     [["revoke", "hf_4kTq8sYc1LzR_a-wrong-key"], {}, /A key ID must be the 12 letters/],

@@ -172,7 +172,10 @@ it("a call of a page that has been left ends with its signal or its waitMs", asy
   await vi.advanceTimersByTimeAsync(0);
   expect(errors).toEqual(["no longer wanted"]);
   await vi.advanceTimersByTimeAsync(450);
-  expect(errors[1]).toMatchObject({ code: "unavailable", message: expect.stringContaining("user left the page") });
+  expect(errors[1]).toMatchObject({
+    code: "unavailable",
+    message: expect.stringContaining("user left the page"),
+  });
   expect(sent.filter(({ path }) => path.endsWith("/acquire"))).toEqual([]);
 });
 

@@ -27,12 +27,7 @@ describe("invalid quorums", () => {
     ["ten stores", Array.from({ length: 10 }, untouched), {}, "an array of 3 to 9 stores"],
     ["no store", [one, untouched(), {}], {}, "node-3 must be a store, such as restStore({ url, token })"],
     ["an undefined store", [one, undefined, untouched()], {}, "node-2 must be a store"],
-    [
-      "a store that is listed twice",
-      [one, untouched(), one],
-      {},
-      "node-3 is a duplicate store",
-    ],
+    ["a store that is listed twice", [one, untouched(), one], {}, "node-3 is a duplicate store"],
     ["a quorum", [quorumStore(three()), untouched(), untouched()], {}, "node-1 is itself a quorum"],
     ["a cluster", [one, untouched(), { ...untouched(), slotOf: () => 1 }], {}, "node-3 is a Redis Cluster"],
     ["an unknown option", three(), { quorum: 2 }, "unknown quorumStore option"],
@@ -74,7 +69,11 @@ describe("misuse of a quorum", () => {
     ["latches", () => locks.latch("a", { count: 2 }).countDown(), locksOnly],
     ["a limit for the queue", () => locks.acquire("a", { maxWaiters: 3 }), "a quorum has no queue"],
     ["stealing", () => locks.acquire("a", { steal: true, waitMs: 0 }), "a quorum cannot steal a lock"],
-    ["a TTL above maxTtlMs", () => locks.acquire("a", { ttlMs: 60_001 }), "must not exceed the quorum's maxTtlMs"],
+    [
+      "a TTL above maxTtlMs",
+      () => locks.acquire("a", { ttlMs: 60_001 }),
+      "must not exceed the quorum's maxTtlMs",
+    ],
     [
       "a TTL and lock-delay above maxTtlMs together",
       () => locks.acquire("a", { ttlMs: 50_000, lockDelayMs: 10_001 }),

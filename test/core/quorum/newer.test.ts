@@ -2,7 +2,6 @@ import { expect, it } from "vitest";
 import { foundQuorum } from "../../../packages/sdk/core/index.ts";
 import { onNodes } from "./support/nodes.ts";
 
-
 const refused = { code: "refused", message: expect.stringMatching(/node-\d: .*newer version.*Upgrade/) };
 
 onNodes("nodes with records of a newer version", 3, (f) => {

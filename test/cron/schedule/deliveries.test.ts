@@ -191,7 +191,9 @@ onEveryEngine("starts that fit no time of their schedule", (f) => {
     const { cron } = cronClient(f, { clock: clockAt("2026-11-24T18:00:01Z") });
     const outcome = await cron.run({ job: f.name(), schedule: "0 9-17 * * *" }, (run) => run.scheduledAt);
     expect(outcome).toMatchObject({ outcome: "ran", result: undefined, lateMs: expect.closeTo(HOUR_MS, -4) });
-    expect(console.warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining("timeZone to the scheduler's zone"));
+    expect(console.warn).toHaveBeenCalledExactlyOnceWith(
+      expect.stringContaining("timeZone to the scheduler's zone"),
+    );
   });
 
   it.each([

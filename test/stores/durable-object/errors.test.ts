@@ -278,7 +278,9 @@ describe("a binding", () => {
       expect(await createLocks({ store: durableObjectStore(env.HOLDFAST) }).tryAcquire("name")).toBeNull();
     });
     const missing = createLocks({ store: durableObjectStore(undefined as never) });
-    await expect(missing.acquire("name")).rejects.toMatchObject(invalid("replace the binding in env with a memoryStore()"));
+    await expect(missing.acquire("name")).rejects.toMatchObject(
+      invalid("replace the binding in env with a memoryStore()"),
+    );
   });
 
   it("may be missing while a build imports the module, but anything else is refused at once", () => {

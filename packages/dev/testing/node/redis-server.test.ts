@@ -116,7 +116,9 @@ describe("startReplicatedRedis", () => {
   });
 
   it.each([0, 9, 1.5])("refuses %s replicas", async (replicas) => {
-    await expect(startReplicatedRedis({ replicas })).rejects.toThrow("replicas must be an integer from 1 to 8");
+    await expect(startReplicatedRedis({ replicas })).rejects.toThrow(
+      "replicas must be an integer from 1 to 8",
+    );
   });
 });
 

@@ -60,10 +60,22 @@ describe("serverError", () => {
   it.each([
     ["NOPERM this user has no permissions to run the 'evalsha' command", "isn't allowed to use evalsha;"],
     ["NOPERM User app has no permissions to run the 'client|id' command", "isn't allowed to use client|id;"],
-    ["NOPERM this user has no permissions to access one of the keys used as arguments", "isn't allowed to use a key;"],
-    ["NOPERM User app has no permissions to access the 'secret command channel' key", "isn't allowed to use a key;"],
-    ["NOPERM User app has no permissions to access the 'secret key' channel", "isn't allowed to use a channel;"],
-    ["ERR The user executing the script can't run this command or subcommand", "isn't allowed to use a command;"],
+    [
+      "NOPERM this user has no permissions to access one of the keys used as arguments",
+      "isn't allowed to use a key;",
+    ],
+    [
+      "NOPERM User app has no permissions to access the 'secret command channel' key",
+      "isn't allowed to use a key;",
+    ],
+    [
+      "NOPERM User app has no permissions to access the 'secret key' channel",
+      "isn't allowed to use a channel;",
+    ],
+    [
+      "ERR The user executing the script can't run this command or subcommand",
+      "isn't allowed to use a command;",
+    ],
     [
       "ERR Error running script (call to f_1f): @user_script:1: The user executing the script can't access at least one of the keys mentioned in the command arguments",
       "isn't allowed to use a key;",
@@ -72,7 +84,10 @@ describe("serverError", () => {
       "ERR The user executing the script can't publish to the channel mentioned in the command script: 1f",
       "isn't allowed to use a channel;",
     ],
-    ["ERR ACL failure in script: User app has no permissions to run the 'publish' command", "to use publish;"],
+    [
+      "ERR ACL failure in script: User app has no permissions to run the 'publish' command",
+      "to use publish;",
+    ],
     ["ERR ACL failure in script: User app has no permissions to access the 'secret' channel", "a channel;"],
   ])("%s names the missing right, but no key or channel", (line, text) => {
     const error = serverError("acquire", line);

@@ -67,7 +67,10 @@ test("invalid settings are refused, and the error contains no URL", () => {
   const wrong: [Partial<AlertsOptions>, RegExp][] = [
     [{ webhooks: [] }, /webhooks must be a list/],
     [{ webhooks: [{ url: secret }] }, /needs a secret/],
-    [{ webhooks: [{ url: secret.replace("//", "//user:pass@"), kind: "slack" }] }, /must not have a username or password/],
+    [
+      { webhooks: [{ url: secret.replace("//", "//user:pass@"), kind: "slack" }] },
+      /must not have a username or password/,
+    ],
     [{ dashboardUrl: "locks" }, /dashboardUrl/],
     [{ heldMs: 5 }, /heldMs must be/],
     [{ held: 5 } as Partial<AlertsOptions>, /unknown setting: "held"/],

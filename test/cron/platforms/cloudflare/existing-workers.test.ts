@@ -181,9 +181,7 @@ onEveryEngine("an existing Worker", (f) => {
       expect(delaysMs).toHaveLength(4 - lost);
       expect(Math.max(...delaysMs)).toBeLessThan(MINUTE_MS);
       expect(delaysMs.filter((ms) => ms > 1000).length).toBeLessThanOrEqual(2);
-      expect(console.info).toHaveBeenCalledWith(
-        expect.stringMatching(/If that run crashed, .* in \d+ s/),
-      );
+      expect(console.info).toHaveBeenCalledWith(expect.stringMatching(/If that run crashed, .* in \d+ s/));
       await crashed;
     },
   );
@@ -241,7 +239,9 @@ onEveryEngine("an existing Worker", (f) => {
 
     it("refuses a trigger that no job has, and a job without a trigger", async () => {
       const scheduled = cloudflareCron({ report: { schedule: NIGHTLY, run: () => expect.unreachable() } });
-      await expect(fire(scheduled)).rejects.toThrow(/no cloudflareCron job matches the trigger .* report uses "0 0/);
+      await expect(fire(scheduled)).rejects.toThrow(
+        /no cloudflareCron job matches the trigger .* report uses "0 0/,
+      );
       await expect(fire(scheduled, "")).rejects.toThrow("can't choose a job without a cron expression");
       for (const jobs of [{}, [], { report: () => {} }, { report: { run: () => {} } }])
         expect(() => cloudflareCron(jobs as never)).toThrow("a schedule and a run function for each job");

@@ -91,7 +91,9 @@ onEveryEngine("an existing route", (f) => {
     });
 
     it("says what it takes if it is called without a request", async () => {
-      await expect(wrap("report", () => {})({} as never)).rejects.toThrow("It accepts a Request, Node's (req, res)");
+      await expect(wrap("report", () => {})({} as never)).rejects.toThrow(
+        "It accepts a Request, Node's (req, res)",
+      );
     });
   });
 

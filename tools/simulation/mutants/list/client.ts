@@ -32,7 +32,7 @@ export const CLIENT: Mistakes = {
     },
     "garbage-is-no": {
       what: 'An answer that is not the protocol\'s is taken for "nothing there".',
-      find: `return [{ retry: "network", text: "the answer was not the REST protocol's JSON", isOutage: false }];`,
+      find: `return [{ retry: "network", , isOutage: false }];`,
       replace: "return [{ result: [0] }];",
       faults: ["garbage"],
     },

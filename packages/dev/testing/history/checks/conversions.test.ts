@@ -126,7 +126,9 @@ describe("the fence of a converted lease", () => {
     const unanswered = [a1.converting(20, 1), ...reads, a1.converting(50, ALL), a1.converting(60, 1)];
     expect(check("fences", ...writes, ...unanswered, a1.converted(70, 3))).toEqual([]);
 
-    const older = ['the lock gave op a1 (client a) fencing token 3 for "x" after giving token 5 to op b1 (client b)'];
+    const older = [
+      'the lock gave op a1 (client a) fencing token 3 for "x" after giving token 5 to op b1 (client b)',
+    ];
     expect(check("fences", ...writes, ...reads, a1.converting(60, 1), a1.converted(70, 3))).toEqual(older);
     // A writer's token must exceed every reader's, regardless of when it was requested.
     const upgrades = [a1.converting(20, ALL), ...reads, a1.converting(60, ALL), a1.converted(70, 3)];

@@ -21,7 +21,9 @@ describe("the check `fences`, by clients", () => {
     expect(turns(2, 1)).toEqual([
       'the lock gave op b1 (client b) fencing token 1 for "x" after giving token 2 to op a1 (client a)',
     ]);
-    expect(turns(2, 2)).toEqual(['op b1 (client b) got fencing token 2 for "x", which op a1 (client a) already has']);
+    expect(turns(2, 2)).toEqual([
+      'op b1 (client b) got fencing token 2 for "x", which op a1 (client a) already has',
+    ]);
     for (const breaks of ["nothing", "order", "exclusion"] as const)
       expect(turns(2, 1, fault(25, breaks)), breaks).toHaveLength(1);
     for (const fence of [Number.NaN, 1.5, 2 ** 60]) expect(turns(1, fence), `${fence}`).toHaveLength(1);

@@ -13,7 +13,9 @@ describe("the check `leftovers`, after the last fault", () => {
     expect(check(...events, server(160, []))).toEqual([
       'op a1 (client a) ended with the outcome failed at 100, but still holds "x" until 160',
     ]);
-    expect(check(...events)).toEqual(['op a1 (client a) ended with the outcome failed at 100, but still holds "x" until 400']);
+    expect(check(...events)).toEqual([
+      'op a1 (client a) ended with the outcome failed at 100, but still holds "x" until 400',
+    ]);
     expect(check(quiet(10), server(20, [a1.holds(140, 1)]), a1.failed(100))).toEqual([]);
     expect(check(quiet(10), waits, a1.unknown(100))).toEqual([
       'op a1 (client a) ended with the outcome unknown at 100, but still waits for "x" until 1000',
@@ -57,7 +59,9 @@ describe("the check `leftovers`, if the history contains all faults", () => {
       return verdict("leftovers", events, { ...measures, placesEnd: true });
     };
     expect(left(40)).toEqual([]);
-    expect(left(100)).toEqual(['op a1 (client a) ended with the outcome failed at 100, but still waits for "x" until 202']);
+    expect(left(100)).toEqual([
+      'op a1 (client a) ended with the outcome failed at 100, but still waits for "x" until 202',
+    ]);
   });
 
   it("ignores data that appears after the server refused the client", () => {
