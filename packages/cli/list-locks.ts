@@ -1,13 +1,13 @@
 import type { Inspection, Locks } from "@holdfast/sdk";
 import type { Client } from "@holdfast/sdk/client";
 import {
-  type Answer,
   clientInternals,
   hasCode,
   inspection,
   isTaskLock,
   pagePath,
   readPage,
+  type ServiceResponse,
 } from "@holdfast/sdk/internal";
 import type { LockPageBody } from "@holdfast/service/protocol";
 import { span } from "./output/text.ts";
@@ -61,7 +61,7 @@ export async function watchLocks(locks: Locks, prefix: string): Promise<LockList
   return { locks: found, note };
 }
 
-function readSortedPage(answer: Answer): (LockList & { readonly cursor: string }) | undefined {
+function readSortedPage(answer: ServiceResponse): (LockList & { readonly cursor: string }) | undefined {
   const page = readPage(answer);
   if (!page?.inspections) return undefined;
   const locks = page.inspections.flatMap((reply, i) =>

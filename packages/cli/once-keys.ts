@@ -8,7 +8,7 @@ import {
   type ExplainedKey,
   explainKey,
   type ForgetAsk,
-  type Forgetting,
+  type ForgetResult,
   forgetKey,
   hasCode,
   NOT_FORGOTTEN,
@@ -22,7 +22,7 @@ export interface OnceKeys {
   /** Returns only the keys that aren't free. */
   inspect(keys: readonly string[], options?: { withResult: boolean }): Promise<ExplainedKey[]>;
   /** Clears a key, optionally only the attempt with this fencing token. The lock service records the reason. */
-  forget(key: string, reason: string, fence: number | undefined): Promise<Forgetting>;
+  forget(key: string, reason: string, fence: number | undefined): Promise<ForgetResult>;
   /**
    * Whether the API key can read this lock or its `once` key. Check first, because a denied read is recorded in the
    * audit log.
@@ -77,7 +77,7 @@ function forgetAsk(key: string, fence: number | undefined): ForgetAsk {
   return { once: key, id: randomToken(systemClock), ...(fence !== undefined && { fence }) };
 }
 
-function isForgetting(state: unknown): state is Forgetting {
+function isForgetting(state: unknown): state is ForgetResult {
   return state === "forgotten" || Object.hasOwn(NOT_FORGOTTEN, String(state));
 }
 

@@ -2,15 +2,15 @@
 // code, so add one only if no public export will do.
 
 export { type ClientInternals, clientInternals } from "./client/internals.ts";
-export { readPage } from "./client/transport/answers.ts";
 export { pagePath } from "./client/transport/requests.ts";
-export type { Answer } from "./client/transport/transport.ts";
+export { readPage } from "./client/transport/responses.ts";
+export type { ServiceResponse } from "./client/transport/transport.ts";
 export { onAbort } from "./core/abort.ts";
 export { checkKnown } from "./core/check.ts";
-export { atMost, MAX_TIMER_MS, sleep } from "./core/clock.ts";
+export { MAX_TIMER_MS, raceTimeout, sleep } from "./core/clock.ts";
 export { listNames, scanKeys } from "./core/commands/list-keys.ts";
 export { listNamedLocks } from "./core/commands/list-locks.ts";
-export { noLock } from "./core/commands/lock-scripts.ts";
+export { ignoreUnreadable } from "./core/commands/lock-scripts.ts";
 export { mutex, randomToken } from "./core/commands/target.ts";
 export { hash, sameDigest, sha1, sha256 } from "./core/digest.ts";
 export { hasCode, REFUSAL_REASONS } from "./core/errors.ts";
@@ -25,7 +25,7 @@ export { readVariable, variableNames } from "./core/platform.ts";
 export { cloudflareError } from "./core/store/cloudflare-error.ts";
 export { isTcpUrl } from "./core/store/credentials.ts";
 export { networkFailure } from "./core/store/fetch-failure.ts";
-export { explained, platformWords } from "./core/store/redact.ts";
+export { safeErrorMessage, withExplanation } from "./core/store/redact.ts";
 export { REFUSES_KEY_LOCKING } from "./core/store/script-runner.ts";
 export { findRefusalReason } from "./core/store/server-error.ts";
 export { withTimeLimit } from "./core/store/time-limit.ts";
@@ -38,7 +38,7 @@ export {
   readPair,
   UPSTASH_VARIABLES,
 } from "./core/store/variables.ts";
-export { findNewFailures, isThere, mayLackFailures } from "./cron/commands/job-list.ts";
+export { findNewFailures, jobExists, mayHaveMissedFailures } from "./cron/commands/job-list.ts";
 export { createJobOverview } from "./cron/commands/job-overview.ts";
 export { deliver } from "./cron/job/deliver.ts";
 export type { Origin } from "./cron/job/origin.ts";
@@ -52,12 +52,12 @@ export { possibleOnceKeys } from "./http/request-key.ts";
 export { replay, type StoredResponse } from "./http/stored-response.ts";
 export {
   canBeKey,
-  type Forgetting,
+  candidateKeys,
+  type ForgetResult,
   forgetKey,
   keyOfLock,
-  keysMeantBy,
   NOT_FORGOTTEN,
-} from "./once/operating.ts";
+} from "./once/admin.ts";
 export { failuresKey, isTaskLock } from "./runs/commands/keys.ts";
 export type { FoundJob } from "./runs/commands/replies.ts";
 export type { ForgetAsk } from "./runs/commands/task-commands.ts";

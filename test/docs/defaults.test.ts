@@ -68,7 +68,7 @@ it("an option to which the code gives a value says that it has a default", () =>
   expect(silent).toEqual([]);
 });
 
-const { usual, renewed } = parseDefaults();
+const { base: usual, renewed } = parseDefaults();
 const oncePlan = parseOnce("key", {});
 const documentedFor = (name: string) => options.find((option) => option.name === name)?.documented ?? [];
 

@@ -88,7 +88,7 @@ describe("P1 leases from notifications", () => {
               if (msUntil(clock, deadline) > 0) expect(shown()).toBeLessThan(expiry);
           }
           for (const answer of late.splice(0)) {
-            if (answer.notedAt <= time.now()) estimate.note(answer.sentAt, answer.serverNow);
+            if (answer.notedAt <= time.now()) estimate.record(answer.sentAt, answer.serverNow);
             else late.push(answer);
           }
         }

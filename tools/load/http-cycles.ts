@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { driftFree } from "../../packages/sdk/core/clock.ts";
+import { minusDrift } from "../../packages/sdk/core/clock.ts";
 import { anyOf, between, codeAmong, givesUp, type Names } from "./cycles.ts";
 import { EXCLUSIVE, type Holds, sharedNow } from "./exclusion.ts";
 
@@ -116,7 +116,7 @@ export async function work({ holds }: HttpActor, lease: CountedLease, forMs: num
 export async function acquire(actor: HttpActor, name: string, body: AcquireBody, signal?: AbortSignal) {
   const sentAt = sharedNow();
   const lease: LeaseBody = (await post(actor, name, "acquire", body, signal)).lease;
-  return { ...lease, endsAt: sentAt + lease.waitedMs + driftFree(lease.remainingMs) };
+  return { ...lease, endsAt: sentAt + lease.waitedMs + minusDrift(lease.remainingMs) };
 }
 
 async function release(actor: HttpActor, lease: LeaseBody): Promise<void> {

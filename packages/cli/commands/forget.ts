@@ -1,7 +1,7 @@
 import { TASK_LIMITS } from "@holdfast/sdk/cron";
 import {
   canBeKey,
-  type Forgetting,
+  type ForgetResult,
   keyOfLock,
   NOT_FORGOTTEN,
   possibleOnceKeys,
@@ -50,7 +50,7 @@ async function forget(
   once: OnceKeys,
   key: string,
   { reason, fence, yes }: BreakOptions,
-): Promise<Forgetting> {
+): Promise<ForgetResult> {
   if (yes) return once.forget(key, reason, fence);
   const [shown] = await once.inspect([key]);
   if (!shown) return "free";
@@ -61,7 +61,7 @@ async function forget(
 }
 
 /** @throws Failure if the key still blocks the next call. */
-function report(key: string | null, state: Forgetting, { json }: BreakOptions): void {
+function report(key: string | null, state: ForgetResult, { json }: BreakOptions): void {
   if (json) print(JSON.stringify({ key, state }, undefined, 2));
   if (state === "running" || state === "changed") throw new Failure(EXIT.conflict, NOT_FORGOTTEN[state]);
   if (json) return;

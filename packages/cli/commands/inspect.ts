@@ -2,9 +2,9 @@ import { HoldfastError, type Inspection } from "@holdfast/sdk";
 import { taskLock } from "@holdfast/sdk/cron";
 import {
   canBeKey,
+  candidateKeys,
   type ExplainedKey,
   keyOfLock,
-  keysMeantBy,
   possibleOnceKeys,
 } from "@holdfast/sdk/internal";
 import type { Command } from "commander";
@@ -105,6 +105,6 @@ function nameText(lock: Inspection, reports: readonly ExplainedKey[]): string {
 /** Returns the `once` keys that a name could refer to and the API key can read. */
 export async function findKeys(once: OnceKeys, name: string, withResult = false): Promise<ExplainedKey[]> {
   const allowed: string[] = [];
-  for (const key of keysMeantBy(name)) if (await once.mayRead(taskLock({ once: key }))) allowed.push(key);
+  for (const key of candidateKeys(name)) if (await once.mayRead(taskLock({ once: key }))) allowed.push(key);
   return once.inspect(allowed, { withResult });
 }

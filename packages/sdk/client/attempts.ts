@@ -13,7 +13,7 @@ export interface Open {
   readonly fence?: number | undefined;
 }
 
-export interface Place {
+export interface QueuePosition {
   /** Starts at 1. */
   readonly position: number;
   /** Time until the current lease expires, unless it's extended. */
@@ -22,7 +22,7 @@ export interface Place {
 }
 
 export interface AttemptListener {
-  onPlace?(place: Place): void;
+  onPlace?(place: QueuePosition): void;
   /** Called when retrying a request that has failed more than once. */
   onUnanswered?(): void;
   /** Called when an extend request is sent. `extended` rejects if it fails. */
@@ -110,7 +110,7 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
       entry.isHandedOver = true;
       notify(key, entry);
     },
-    queued: ({ attempt }: Claim, place: Place): void => watchers.get(attempt)?.onPlace?.(place),
+    queued: ({ attempt }: Claim, place: QueuePosition): void => watchers.get(attempt)?.onPlace?.(place),
     unanswered: ({ attempt }: Claim): void => watchers.get(attempt)?.onUnanswered?.(),
     extending: ({ attempt }: Claim, extended: Promise<unknown>): void =>
       watchers.get(attempt)?.onExtending?.(extended),

@@ -1,16 +1,26 @@
-import { abortedBy } from "../core/abort.ts";
+import { combineSignals } from "../core/abort.ts";
 import type { LockCommands } from "../core/commands/lock-commands.ts";
-import { forSeveral } from "../core/commands/slots.ts";
+import { withFirstOnSend } from "../core/commands/slots.ts";
 import type { Claim } from "../core/commands/target.ts";
 import { withLock } from "../core/errors.ts";
 import { type EventListener, HoldfastError } from "../core/index.ts";
-import type { KeeperCommands } from "../core/lease/extend.ts";
+import type { ManagerCommands } from "../core/lease/extend.ts";
 import { MODE_CHECK_FENCE } from "../core/limits.ts";
 import type { RunOptions } from "../core/store/store.ts";
 import type { Attempts } from "./attempts.ts";
 import { extendAtAnyService, listAtAnyService } from "./legacy.ts";
 import type { Absence } from "./page/absence.ts";
 import type { StandIn } from "./page/stand-in.ts";
+import {
+  acquireAllBody,
+  acquireBody,
+  extensions,
+  fits,
+  lockPath,
+  pagePath,
+  releases,
+  withdrawals,
+} from "./transport/requests.ts";
 import {
   readAcquire,
   readAcquireAll,
@@ -23,18 +33,8 @@ import {
   readOutcome,
   readPage,
   readRemaining,
-} from "./transport/answers.ts";
-import {
-  acquireAllBody,
-  acquireBody,
-  extensions,
-  fits,
-  lockPath,
-  pagePath,
-  releases,
-  withdrawals,
-} from "./transport/requests.ts";
-import type { Answer, Call, Transport } from "./transport/transport.ts";
+} from "./transport/responses.ts";
+import type { Call, ServiceResponse, Transport } from "./transport/transport.ts";
 
 type LockEvent = Parameters<EventListener>[0];
 type Verb = Extract<LockEvent, { type: "retried" }>["during"];
@@ -54,7 +54,7 @@ export function httpCommands(
   attempts: Attempts,
   session: Session,
   standIn: StandIn | undefined,
-): (emit: EventListener | undefined) => LockCommands & Pick<KeeperCommands, "onRenewal"> {
+): (emit: EventListener | undefined) => LockCommands & Pick<ManagerCommands, "onRenewal"> {
   return (emit) => {
     const withRetryEvents = (during: Verb, names: readonly string[], options: RunOptions): RunOptions => {
       const onRetry: RunOptions["onRetry"] =
@@ -67,7 +67,7 @@ export function httpCommands(
       names: readonly string[],
       options: RunOptions,
       call: Call,
-      read: (answer: Answer) => T | undefined,
+      read: (answer: ServiceResponse) => T | undefined,
     ) =>
       transport.call(call, withRetryEvents(during, names, options), read).catch((error) => {
         throw withLock(error, names, options);
@@ -89,7 +89,7 @@ export function httpCommands(
       session.check();
       if (attempts.isReleased(claim)) return { status: "ended" };
       let sent = 0;
-      const both = abortedBy(options.signal, pageEnd);
+      const both = combineSignals(options.signal, pageEnd);
       try {
         const { onRetry } = withRetryEvents("acquire", names, options);
         const reply = await request({
@@ -189,7 +189,7 @@ export function httpCommands(
         });
         const names = leases.map(({ name }) => name);
         const extend = async (parts: ReturnType<typeof extensions>) => {
-          const run = withRetryEvents("extend", names, parts.length > 1 ? forSeveral(options) : options);
+          const run = withRetryEvents("extend", names, parts.length > 1 ? withFirstOnSend(options) : options);
           const answers = parts.map(({ call, count }) =>
             transport.call(call, run, (answer) => readRemaining(answer, count)),
           );

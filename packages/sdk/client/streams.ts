@@ -1,4 +1,4 @@
-import { abortedBy } from "../core/abort.ts";
+import { combineSignals } from "../core/abort.ts";
 import { backgroundTimer } from "../core/clock.ts";
 import type { Clock } from "../core/index.ts";
 import { readLines } from "../core/store/rest-protocol.ts";
@@ -23,7 +23,7 @@ export function streamsOver(
   return async (call, onEvent, signal) => {
     const stopped = new AbortController();
     const stop = () => stopped.abort();
-    const ended = abortedBy(signal, session.signal, stopped.signal);
+    const ended = combineSignals(signal, session.signal, stopped.signal);
     let timer: unknown;
     const onBytes = () => {
       clock.clearTimeout(timer);

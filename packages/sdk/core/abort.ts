@@ -28,7 +28,7 @@ export function onAbort(signal: AbortSignal | undefined, callback: () => void): 
 }
 
 /** Combines signals like `AbortSignal.any`, which older platforms lack. `stop` detaches the listeners. */
-export function abortedBy(...signals: readonly (AbortSignal | undefined)[]): {
+export function combineSignals(...signals: readonly (AbortSignal | undefined)[]): {
   readonly signal: AbortSignal;
   stop(): void;
 } {
@@ -39,7 +39,7 @@ export function abortedBy(...signals: readonly (AbortSignal | undefined)[]): {
     return onAbort(signal, abort);
   });
   return {
-    signal: completeSignal(controller.signal),
+    signal: polyfillSignal(controller.signal),
     stop() {
       for (const stop of stops) stop();
     },
@@ -64,7 +64,7 @@ function listen(signal: AbortSignal): SharedListener {
 const reasons = new WeakMap<AbortSignal, unknown>();
 
 /** Adds `reason` and `throwIfAborted` to the signals of older platforms, such as React Native. */
-export function completeSignal(signal: AbortSignal): AbortSignal {
+export function polyfillSignal(signal: AbortSignal): AbortSignal {
   if (typeof signal.throwIfAborted === "function") return signal;
   const readReason = () => {
     if (signal.aborted && !reasons.has(signal))
@@ -85,7 +85,7 @@ export function completeSignal(signal: AbortSignal): AbortSignal {
 
 /** Aborts with a reason, even on platforms that ignore it. */
 export function abortWith(controller: AbortController, reason: unknown): void {
-  if (completeSignal(controller.signal).aborted) return;
+  if (polyfillSignal(controller.signal).aborted) return;
   reasons.set(controller.signal, reason);
   controller.abort(reason);
 }
@@ -95,7 +95,7 @@ export function abortWith(controller: AbortController, reason: unknown): void {
  * computation, so `signal.aborted` would otherwise stay false after the lease expired.
  */
 export function guardSignal(signal: AbortSignal, check: () => void): AbortSignal {
-  const { throwIfAborted } = completeSignal(signal);
+  const { throwIfAborted } = polyfillSignal(signal);
   const checked = (read: () => unknown) => () => {
     check();
     return read.call(signal);

@@ -13,19 +13,19 @@ type WaitUntil = (work: Promise<unknown>) => void;
 export type Background = (work: Promise<unknown>, options?: { readonly endsWithCall: true }) => void;
 
 /**
- * Keeps background work alive after the response is sent. `maker` names the public function or class that was called.
+ * Keeps background work alive after the response is sent. `apiName` names the public function or class that was called.
  */
-export function createBackground(maker: string, waitUntil: WaitUntil | undefined): Background {
+export function createBackground(apiName: string, waitUntil: WaitUntil | undefined): Background {
   return (work, options) => {
     const settled = work.catch(() => {});
-    warnWithoutWaitUntil(maker, waitUntil);
+    warnWithoutWaitUntil(apiName, waitUntil);
     // Lambda has no `waitUntil` and most calls don't need one, so only warn about work that outlives its call.
-    if (!options?.endsWithCall && lacksWaitUntil(waitUntil) && isLambda()) warnOnce(frozen(maker));
+    if (!options?.endsWithCall && lacksWaitUntil(waitUntil) && isLambda()) warnOnce(lambdaWarning(apiName));
     try {
       (waitUntil ?? findWaitUntil())?.(settled);
     } catch (error) {
       // A failing `waitUntil` must not affect the lock.
-      if (error instanceof TypeError) warnOnce(detached(maker));
+      if (error instanceof TypeError) warnOnce(unboundWarning(apiName));
     }
   };
 }
@@ -38,35 +38,35 @@ export function canWorkInBackground(waitUntil: WaitUntil | undefined): boolean {
 /**
  * Avoids recommending the `cloudflare:workers` export, which wrangler 3 lacks and code shared with Node can't import.
  */
-export const WAIT_UNTIL_OF_A_WORKER =
+export const WORKER_WAIT_UNTIL_HINT =
   "with waitUntil: (work) => ctx.waitUntil(work), where ctx is the Worker handler's third argument";
 
 /**
  * Workers silently cancel unfinished work, and the damage only shows under load or during an outage. Warn on the first
  * call, while the developer is still watching `wrangler dev`.
  */
-export function warnWithoutWaitUntil(maker: string, waitUntil: WaitUntil | undefined): void {
+export function warnWithoutWaitUntil(apiName: string, waitUntil: WaitUntil | undefined): void {
   if (!isWorkerd() || !lacksWaitUntil(waitUntil)) return;
   warnOnce(
-    `${maker} has no waitUntil, so this Worker stops renewals and cleanup after it responds, and a lock can stay ` +
-      `held until its lease expires. ${advise(maker, "env")}, ${WAIT_UNTIL_OF_A_WORKER}.`,
+    `${apiName} has no waitUntil, so this Worker stops renewals and cleanup after it responds, and a lock can stay ` +
+      `held until its lease expires. ${waitUntilAdvice(apiName, "env")}, ${WORKER_WAIT_UNTIL_HINT}.`,
   );
 }
 
-function frozen(maker: string): string {
+function lambdaWarning(apiName: string): string {
   return (
-    `${maker} has pending background work and no waitUntil. Lambda freezes that work when the handler returns, so ` +
-    `a lock can stay held until its lease expires. ${advise(maker, "…")}, with a function that collects the ` +
+    `${apiName} has pending background work and no waitUntil. Lambda freezes that work when the handler returns, so ` +
+    `a lock can stay held until its lease expires. ${waitUntilAdvice(apiName, "…")}, with a function that collects the ` +
     "promises, and await them before the handler returns."
   );
 }
 
 /** The compatibility classes have no `waitUntil` option. */
-function advise(maker: string, otherOptions: string): string {
-  const isClass = /^[A-Z]/.test(maker);
+function waitUntilAdvice(apiName: string, otherOptions: string): string {
+  const isClass = /^[A-Z]/.test(apiName);
   return isClass
-    ? `Replace ${maker}'s Redis client with createLocks({ ${otherOptions}, waitUntil })`
-    : `Add it to the options: ${maker}({ …, waitUntil })`;
+    ? `Replace ${apiName}'s Redis client with createLocks({ ${otherOptions}, waitUntil })`
+    : `Add it to the options: ${apiName}({ …, waitUntil })`;
 }
 
 function lacksWaitUntil(waitUntil: WaitUntil | undefined): boolean {
@@ -77,9 +77,9 @@ function isLambda(): boolean {
   return detectPlatform() === "lambda";
 }
 
-function detached(maker: string): string {
+function unboundWarning(apiName: string): string {
   return (
-    `the waitUntil passed to ${maker} threw a TypeError, so background work may be cut short. If it's a method, ` +
+    `the waitUntil passed to ${apiName} threw a TypeError, so background work may be cut short. If it's a method, ` +
     "wrap it: waitUntil: (work) => ctx.waitUntil(work)."
   );
 }

@@ -1,4 +1,4 @@
-import { completeSignal } from "./abort.ts";
+import { polyfillSignal } from "./abort.ts";
 import { invalid } from "./errors.ts";
 import { MAX_METADATA_LENGTH } from "./limits.ts";
 
@@ -71,7 +71,7 @@ export function checkSignal(signal: unknown, name = "signal"): AbortSignal | und
     typeof aborted !== "boolean"
   )
     throw invalid(`${name} must be an AbortSignal.`);
-  return completeSignal(signal as AbortSignal);
+  return polyfillSignal(signal as AbortSignal);
 }
 
 /** Describes a value for an error message. Only numbers are shown: any other value may contain a secret. */

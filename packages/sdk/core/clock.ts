@@ -26,7 +26,7 @@ export const systemClock: Clock = {
   setTimeout: (fn, ms) => (isPage() ? new PageTimer(fn, ms) : setTimeout(fn, ms)),
   clearTimeout: (handle) =>
     handle instanceof PageTimer ? handle.clear() : clearTimeout(handle as ReturnType<typeof setTimeout>),
-  randomBytes: drawBytes,
+  randomBytes: pooledRandomBytes,
 };
 
 /** Called on first use instead of at import, so the parts of an app that don't use Holdfast keep working. */
@@ -44,23 +44,23 @@ function wallTime(clock: Clock): number {
 }
 
 /** Bytes to buffer at a time. Each `getRandomValues` call takes microseconds regardless of length. */
-const DRAWN = 1024;
+const POOL_BYTES = 1024;
 /** The buffer's maximum age, so processes resumed from the same snapshot don't reuse its bytes. */
-const FRESH_MS = 1000;
-let drawn = new Uint8Array();
-let drawnAt = 0;
+const MAX_POOL_AGE_MS = 1000;
+let pool = new Uint8Array();
+let filledAt = 0;
 let used = 0;
 
 /** Never hands out the same buffered bytes twice. */
-function drawBytes(length: number): Uint8Array {
+function pooledRandomBytes(length: number): Uint8Array {
   const now = Date.now();
-  if (used + length > drawn.length || Math.abs(now - drawnAt) > FRESH_MS) {
-    drawn = crypto.getRandomValues(new Uint8Array(Math.max(length, DRAWN)));
-    drawnAt = now;
+  if (used + length > pool.length || Math.abs(now - filledAt) > MAX_POOL_AGE_MS) {
+    pool = crypto.getRandomValues(new Uint8Array(Math.max(length, POOL_BYTES)));
+    filledAt = now;
     used = 0;
   }
   used += length;
-  return drawn.subarray(used - length, used);
+  return pool.subarray(used - length, used);
 }
 
 /** @throws HoldfastError `invalid-argument` if a `Clock` method is missing. */
@@ -90,14 +90,14 @@ export function backgroundTimer(clock: Clock, fn: () => void, ms: number): unkno
 
 /** Waits `ms` milliseconds, or rejects with the signal's reason. */
 export function sleep(clock: Clock, ms: number, signal?: AbortSignal, background = false): Promise<void> {
-  return atMost(clock, ms, undefined, signal, background);
+  return raceTimeout(clock, ms, undefined, signal, background);
 }
 
 /**
  * Resolves to the result of `work`, or `undefined` after `ms` milliseconds. Rejects with the signal's reason on abort.
  * Doesn't cancel `work`.
  */
-export function atMost<T>(
+export function raceTimeout<T>(
   clock: Clock,
   ms: number,
   work: Promise<T> | undefined,
@@ -150,7 +150,7 @@ const DRIFT = 0.01;
 const ROUNDING_MS = 2;
 
 /** The shortest local time in which `ms` can have passed on the server. */
-export function driftFree(ms: number): number {
+export function minusDrift(ms: number): number {
   return ms * (1 - DRIFT);
 }
 
@@ -160,7 +160,7 @@ export function driftFree(ms: number): number {
  * elapsed − drift.
  */
 export function reliableMs(remainingMs: number): number {
-  return driftFree(remainingMs) - ROUNDING_MS;
+  return minusDrift(remainingMs) - ROUNDING_MS;
 }
 
 export interface Deadline {
@@ -176,6 +176,6 @@ const TRIES_PER_LEASE = 3;
 const ROUND_TRIP_MS = 500;
 
 /** Per-request timeout: a third of the lease, but at least one round trip if the lease is long enough. */
-export function attemptMs(leaseMs: number): number {
+export function tryTimeoutMs(leaseMs: number): number {
   return Math.max(leaseMs / TRIES_PER_LEASE, Math.min(leaseMs, ROUND_TRIP_MS));
 }

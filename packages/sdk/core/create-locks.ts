@@ -158,11 +158,11 @@ export function createLocks(options: LocksOptions = {}): Locks {
 }
 
 /** Like `createLocks`, but messages name the public function or class `maker`. */
-export function createLocksFor(maker: string, options: LocksOptions): Locks {
-  return locksOver(connectToStore(maker, options, lockCommands), options);
+export function createLocksFor(apiName: string, options: LocksOptions): Locks {
+  return buildLocks(connectToStore(apiName, options, lockCommands), options);
 }
 
-const CONNECTION_PARTS = [
+const CONNECTION_KEYS = [
   "commands",
   "subscribe",
   "revocable",
@@ -173,20 +173,20 @@ const CONNECTION_PARTS = [
   "staysOpen",
 ];
 
-function locksOver(connection: Connection, options: ClientOptions): Locks {
+function buildLocks(connection: Connection, options: ClientOptions): Locks {
   const context = createContext(connection, options);
   const { clock, subscribe } = context;
   connection.revocable?.(() => {
-    for (const lease of context.current.keeper.ownLeases()) lease.revoke({ isClosing: false });
+    for (const lease of context.current.manager.ownLeases()) lease.revoke({ isClosing: false });
   });
   connection.closable?.((sparesWork) => {
-    const { keeper } = context.current;
-    for (const lease of keeper.ownLeases().filter(({ storesResult }) => !storesResult)) {
+    const { manager } = context.current;
+    for (const lease of manager.ownLeases().filter(({ storesResult }) => !storesResult)) {
       lease.askToStop();
       if (lease.followers.size === 0 && !(sparesWork && lease.openWork > 0))
         lease.revoke({ isClosing: true });
     }
-    return keeper.ownLeases().map(({ terms }) => terms.claim);
+    return manager.ownLeases().map(({ terms }) => terms.claim);
   });
   return {
     ...mutexes(context),
@@ -207,13 +207,13 @@ function locksOver(connection: Connection, options: ClientOptions): Locks {
       const wakeUps = perRequest(() => new WakeUps(clock, subscribe, latchChannel(name)));
       return latch(context, wakeUps, name, options);
     },
-    async acquireAll(names, given) {
+    async acquireAll(names, input) {
       const sorted = checkNames(names);
-      return context.closing.run(parseOptions(given, context.defaults, false), (options) =>
+      return context.closing.run(parseOptions(input, context.defaults, false), (options) =>
         context.releases.after(sorted, options.signal, () => acquireAll(context.current, sorted, options)),
       );
     },
-    transaction: (locks, reads, fn, given) => transaction(context, locks, reads, fn, given),
+    transaction: (locks, reads, fn, input) => transaction(context, locks, reads, fn, input),
     async inspect(name) {
       checkName(name);
       const reply = await context.releases.after([name], undefined, () =>
@@ -234,7 +234,7 @@ function locksOver(connection: Connection, options: ClientOptions): Locks {
       // After `close()`, nothing would stop the renewal. Adopting without renewal is allowed so in-flight requests can
       // finish.
       if (options?.renew) context.closing.check();
-      return adopt(context.current.keeper, json, options);
+      return adopt(context.current.manager, json, options);
     },
   };
 }
@@ -253,10 +253,10 @@ function locksOver(connection: Connection, options: ClientOptions): Locks {
  * ```
  */
 export function createLocksOver(connection: Connection, options: ClientOptions = {}): Locks {
-  const { commands, subscribe, revocable } = checkKnown(connection, CONNECTION_PARTS, "connection part");
+  const { commands, subscribe, revocable } = checkKnown(connection, CONNECTION_KEYS, "connection part");
   if ((typeof commands !== "object" && typeof commands !== "function") || commands === null)
     throw invalid("createLocksOver needs a connection with commands.");
   for (const [part, fn] of Object.entries({ subscribe, revocable }))
     if (fn !== undefined && typeof fn !== "function") throw invalid(`${part} must be a function.`);
-  return locksOver(connection, checkKnown(options, CLIENT_OPTIONS, "createLocksOver option"));
+  return buildLocks(connection, checkKnown(options, CLIENT_OPTIONS, "createLocksOver option"));
 }

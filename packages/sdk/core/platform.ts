@@ -15,7 +15,7 @@ export function hasProcess(): boolean {
 }
 
 /** Empty in browsers, and in Workers without `nodejs_compat`. */
-export function processVariables(): object {
+export function processEnv(): object {
   const { process } = globalThis as Globals;
   return process?.env ?? {};
 }
@@ -32,7 +32,7 @@ export function readVariable(variables: object, name: string, acceptsNumber = fa
     // An env file loader may leave a byte-order mark before the first name.
     const value = all[name] || all[`\uFEFF${name}`];
     if (typeof value === "number" && acceptsNumber) return String(value);
-    return typeof value === "string" ? unquote(bare(value)) : "";
+    return typeof value === "string" ? unquote(trimInvisible(value)) : "";
   } catch {
     // Deno throws without `--allow-env`. The missing-variable error mentions that flag.
     return "";
@@ -42,7 +42,7 @@ export function readVariable(variables: object, name: string, acceptsNumber = fa
 export function variableNames(variables: object): string[] {
   try {
     return Object.keys(variables)
-      .map(bare)
+      .map(trimInvisible)
       .filter((name) => readVariable(variables, name) !== "");
   } catch {
     // Deno throws without permission to read all variables.
@@ -50,7 +50,7 @@ export function variableNames(variables: object): string[] {
   }
 }
 
-function bare(text: string): string {
+function trimInvisible(text: string): string {
   // Compiling a regex with Unicode properties uses a noticeable share of a Worker's CPU time.
   if (!/[^!-~]/.test(text)) return text;
   return text.replace(/^[\s\p{Cf}]+|[\s\p{Cf}]+$/gu, "");
@@ -60,7 +60,7 @@ const QUOTES = [`""`, "''", "``", "“”", "„“", "”“", "‘’", "«»"
 
 function unquote(text: string): string {
   const isQuoted = text.length > 1 && QUOTES.includes(`${text[0]}${text.at(-1)}`);
-  return isQuoted ? bare(text.slice(1, -1)) : text;
+  return isQuoted ? trimInvisible(text.slice(1, -1)) : text;
 }
 
 export function detectPlatform(): Platform {
@@ -68,8 +68,8 @@ export function detectPlatform(): Platform {
   if (isWorkerd()) return "workers";
   if (Deno !== undefined) return "deno";
   // Vercel functions also have Lambda's variables, so check Vercel first.
-  if (readVariable(processVariables(), "VERCEL")) return "vercel";
-  if (readVariable(processVariables(), "AWS_LAMBDA_FUNCTION_NAME")) return "lambda";
-  if (readVariable(processVariables(), "NEXT_RUNTIME")) return "next";
+  if (readVariable(processEnv(), "VERCEL")) return "vercel";
+  if (readVariable(processEnv(), "AWS_LAMBDA_FUNCTION_NAME")) return "lambda";
+  if (readVariable(processEnv(), "NEXT_RUNTIME")) return "next";
   return document !== undefined && process === undefined ? "browser" : "other";
 }

@@ -20,7 +20,7 @@ export function perRequest<T>(create: () => T): () => T {
   return () => {
     const current = known.find(({ isCurrent }) => isCurrent());
     if (current) return current.value;
-    const created = { isCurrent: requestMark(), value: create() };
+    const created = { isCurrent: createRequestCheck(), value: create() };
     known = [created, ...known.slice(0, MAX_REQUESTS - 1)];
     return created.value;
   };
@@ -38,7 +38,7 @@ export function isWorkerd(): boolean {
 }
 
 /** Returns a function that checks whether it's running in the request that created it. */
-function requestMark(): () => boolean {
+function createRequestCheck(): () => boolean {
   const { WebSocketPair } = globalThis as unknown as Required<WithPair>;
   // Accessing a socket from another request throws synchronously.
   const socket = new WebSocketPair()[0];

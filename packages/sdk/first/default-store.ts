@@ -1,4 +1,4 @@
-import { processVariables } from "../core/platform.ts";
+import { processEnv } from "../core/platform.ts";
 import type { Store } from "../core/store/store.ts";
 import { findDatabase, readNamespace } from "../core/store/variables.ts";
 
@@ -8,7 +8,7 @@ let latest: { readonly env: object; readonly settings: string; readonly store: S
  * Returns the previous default store if the environment variables haven't changed, or `created` otherwise. This lets
  * concurrent calls share requests like calls on one client, which matters because a Worker can send only 50.
  */
-export function reuseDefaultStore(created: Store, env: object = processVariables()): Store {
+export function reuseDefaultStore(created: Store, env: object = processEnv()): Store {
   const database = findDatabase(env);
   if (!database) return created;
   const settings = `${database.url} ${database.token} ${readNamespace(env)}`;

@@ -3,7 +3,7 @@ import { asksForCorrection } from "../runs/results/response-rule.ts";
 import { type Hold, strictestOf } from "./claim.ts";
 import { isCorrectable } from "./key-reuse.ts";
 import { withOuter } from "./nesting.ts";
-import { repeatsAfterCutOff, type Verdict } from "./remember.ts";
+import { repeatsAfterCutOff, type StoredOutcome } from "./remember.ts";
 import { INTERRUPTED, type Kept, type StoredResponse, withheld } from "./stored-response.ts";
 
 // `commit` doesn't send a request. The store already knows the run started, and treats a run with no recorded end as
@@ -49,14 +49,14 @@ export function remembers(hold: Hold, response: Response): boolean {
  *
  * @param fingerprint - The request's canonical fingerprint.
  */
-export function settle(hold: Hold, verdict: Verdict, fingerprint: string): StoredResponse | undefined {
+export function settle(hold: Hold, verdict: StoredOutcome, fingerprint: string): StoredResponse | undefined {
   const kept = keptOf(hold, verdict);
   const stored = kept && toStored(kept, hold, fingerprint);
   hold.ending = stored && !isCorrectable(stored) ? "used" : "reusable";
   return stored;
 }
 
-function keptOf({ isCommitted, isSuperseded, run }: Hold, verdict: Verdict): Verdict {
+function keptOf({ isCommitted, isSuperseded, run }: Hold, verdict: StoredOutcome): StoredOutcome {
   if (!isCommitted) return isSuperseded ? undefined : verdict;
   // Only `join` commits a run that follows a crash, and it does so to report the crash.
   if (!verdict || run.interrupted) return INTERRUPTED;

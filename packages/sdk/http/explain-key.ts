@@ -1,4 +1,4 @@
-import { inspectKey, type KeyReport, MEANINGS } from "../once/operating.ts";
+import { inspectKey, type KeyReport, STATE_DESCRIPTIONS } from "../once/admin.ts";
 import type { CronCommands, TaskRecord } from "../runs/commands/task-commands.ts";
 import { isResponse } from "../runs/results/response-rule.ts";
 import { decodeResult } from "../runs/results/result.ts";
@@ -46,7 +46,7 @@ export async function explainKey(
   };
   const report = await inspectKey({ look }, key, { withResult });
   if (!report || !record) return undefined;
-  const explained = { ...report, meaning: MEANINGS[report.state] };
+  const explained = { ...report, meaning: STATE_DESCRIPTIONS[report.state] };
   if (report.state === "interrupted" && mayBeRequestKey(key)) return { ...report, meaning: CUT_OFF };
   if (report.state !== "remembered") return explained;
   const isDropped = lacksResponse(key, record) && !record.remembered;

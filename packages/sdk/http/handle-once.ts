@@ -1,4 +1,4 @@
-import { abortedBy } from "../core/abort.ts";
+import { combineSignals } from "../core/abort.ts";
 import type { Background } from "../core/background.ts";
 import { hasCode } from "../core/errors.ts";
 import type { OnceCall } from "../once/options.ts";
@@ -12,7 +12,7 @@ import { isLegacyMismatch } from "./legacy.ts";
 import { hasSibling } from "./nesting.ts";
 import type { CheckedOptions } from "./options.ts";
 import { Problem, problemFor, responseToDisconnected } from "./problem.ts";
-import { repeatsAfterCutOff, type StoreRules, type Verdict } from "./remember.ts";
+import { repeatsAfterCutOff, type StoredOutcome, type StoreRules } from "./remember.ts";
 import type { RequestHead } from "./request.ts";
 import type { IdempotentRun } from "./run.ts";
 import { INTERRUPTED, maxStoredLength, replay, type StoredResponse, TOO_LARGE } from "./stored-response.ts";
@@ -31,7 +31,7 @@ export interface Handler {
 /** A started handler. */
 export interface Work {
   /** Resolves to what to store for the key. Never rejects, because an error would release the key. */
-  readonly verdict: Promise<Verdict>;
+  readonly verdict: Promise<StoredOutcome>;
   /** Resolves if the client needs a response before the verdict. */
   readonly mustNotWait: Promise<unknown>;
   /** Called if the client gets a problem response instead of the handler's. */
@@ -70,7 +70,7 @@ export async function handleOnce(
 ): Promise<Handled> {
   const { claim, hash, fingerprints } = identity;
   // A disconnect cancels a wait, but not a run that has started.
-  const waiting = abortedBy(handler.request.signal);
+  const waiting = combineSignals(handler.request.signal);
   const started = withResolvers<Work>();
   let hasReturned = false;
   const isAnswered = () => hasReturned || Boolean(handler.isAnswered?.());

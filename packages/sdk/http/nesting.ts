@@ -50,7 +50,7 @@ export function hasSibling({ outer }: Claim, request: RequestHead): boolean {
 
 // If a handler forwards a copied or new request, only the response reveals the inner wrapper.
 
-const answers = /* @__PURE__ */ new WeakMap<object, { wrapper: object; request: RequestHead }>();
+const responses = /* @__PURE__ */ new WeakMap<object, { wrapper: object; request: RequestHead }>();
 
 /** Middleware that adds a header creates a new response with the same body. */
 function coreOf(answer: unknown): object {
@@ -58,8 +58,8 @@ function coreOf(answer: unknown): object {
 }
 
 /** @param answer - What the wrapper returns or throws for a keyed request. */
-export function noteAnswer(answer: unknown, wrapper: object, request: RequestHead): void {
-  answers.set(coreOf(answer), { wrapper, request });
+export function recordResponse(answer: unknown, wrapper: object, request: RequestHead): void {
+  responses.set(coreOf(answer), { wrapper, request });
 }
 
 /** If another wrapper produced this response for the same `Idempotency-Key`, returns the kind of request it handled. */
@@ -68,7 +68,7 @@ export function findInnerRequest(
   wrapper: object,
   request: RequestHead,
 ): "a copy" | "another route" | undefined {
-  const given = answers.get(coreOf(answer));
+  const given = responses.get(coreOf(answer));
   if (!given || given.wrapper === wrapper || given.request === request) return undefined;
   const { headers, method, url } = given.request;
   const key = headers.get("idempotency-key");

@@ -126,7 +126,7 @@ const KNOWN = [
   ...["waitMs", "keepForMs", "ttlMs", "timeoutMs", "lockAtMostForMs"],
 ];
 const MAX_REQUEST_BYTES = 104_857_600;
-const MAX_ANSWER_BYTES = 524_288;
+const MAX_RESPONSE_BYTES = 524_288;
 
 /** How long a handler has to stop after its time limit, while the client waits. */
 const GRACE_MS = 1000;
@@ -141,7 +141,7 @@ export function checkOptions(maker: string, options: IdempotentOptions<never>): 
   const { maxRequestBytes = 1_048_576, maxAnswerBytes = 65_536 } = options;
   const { waitMs = 0, keepForMs = 86_400_000, ttlMs = 30_000, lockAtMostForMs = 300_000 } = options;
   checkWhole("maxRequestBytes", maxRequestBytes, 0, MAX_REQUEST_BYTES);
-  checkWhole("maxAnswerBytes", maxAnswerBytes, 0, MAX_ANSWER_BYTES);
+  checkWhole("maxAnswerBytes", maxAnswerBytes, 0, MAX_RESPONSE_BYTES);
   if (documentation !== undefined && !isLink(documentation))
     throw invalid("documentation must be a URL, such as https://example.com/api#retries, or a path.");
   if (keepHeaders.some((name) => /^set-cookie2?$/i.test(name)))

@@ -1,5 +1,5 @@
 import { checkMs } from "../core/check.ts";
-import { atMost, sleep, systemClock } from "../core/clock.ts";
+import { raceTimeout, sleep, systemClock } from "../core/clock.ts";
 import { DAY_MS } from "../core/limits.ts";
 import { Problem } from "./problem.ts";
 
@@ -24,11 +24,11 @@ export async function withTimeout<T>(timeoutMs: number | undefined, work: Promis
 }
 
 /** How long a finished response waits for the store, so the client gets it within a second. */
-const PATIENCE_MS = 700;
+const STORE_WAIT_MS = 700;
 
 /** Waits briefly for the work to settle, without canceling it. */
 export async function briefly(work: Promise<unknown>): Promise<void> {
-  await atMost(systemClock, PATIENCE_MS, work, undefined).catch(() => {});
+  await raceTimeout(systemClock, STORE_WAIT_MS, work, undefined).catch(() => {});
 }
 
 /** A body that's incomplete after this long is being streamed and must reach the client incrementally. */

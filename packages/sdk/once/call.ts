@@ -1,8 +1,8 @@
 import { hasCode } from "../core/errors.ts";
-import { leave } from "../core/lease/held-lease.ts";
+import { releaseAfterWork } from "../core/lease/held-lease.ts";
 import { MAX_STALE_LEASES, mismatchError, unknownStateError } from "../runs/attempt/start.ts";
 import type { TaskContext } from "../runs/context.ts";
-import { answerOf, recreateThrow } from "../runs/results/thrown-success.ts";
+import { recreateThrow, toThrownAnswer } from "../runs/results/thrown-success.ts";
 import type { Succeeded } from "./commands/once-commands.ts";
 import { recreateFailure } from "./failure.ts";
 import type { OncePlan } from "./options.ts";
@@ -26,10 +26,10 @@ export async function callOnce<T>(
       try {
         return await runOnce(context, plan, start, fn);
       } finally {
-        await leave(start.lease);
+        await releaseAfterWork(start.lease);
       }
     case "succeeded":
-      return outcomeOfRepetition(plan, start);
+      return replayOutcome(plan, start);
     case "failed": {
       const failure = recreateFailure(start);
       if (failure instanceof Error) throw failure;
@@ -44,10 +44,10 @@ export async function callOnce<T>(
   }
 }
 
-function outcomeOfRepetition<T>(plan: OncePlan<T>, stored: Succeeded): OnceOutcome<T> {
+function replayOutcome<T>(plan: OncePlan<T>, stored: Succeeded): OnceOutcome<T> {
   const decoded = decode<T>(stored);
   if (!("thrown" in decoded)) return { outcome: "remembered", ...decoded };
-  plan.rethrow?.(answerOf(decoded.thrown));
+  plan.rethrow?.(toThrownAnswer(decoded.thrown));
   throw recreateThrow(decoded.thrown);
 }
 
@@ -64,7 +64,7 @@ async function startWhenFree(plan: OncePlan, tryStart: TryStart, wait: Wait): Pr
     if (start.state === "stale" && ++staleLeases < MAX_STALE_LEASES) continue;
     if (start.state !== "busy" || plan.skipsIfRunning) return start;
     busy = start;
-    if (plan.shares) awaitedAttempt ||= busy.attempt;
+    if (plan.acceptsShared) awaitedAttempt ||= busy.attempt;
     await wait.pause(busy);
   }
 }

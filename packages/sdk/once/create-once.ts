@@ -1,17 +1,17 @@
 import { invalid } from "../core/errors.ts";
 import { runCall } from "../runs/attempt/call.ts";
-import { carryingDatabase } from "../runs/attempt/carried.ts";
+import { combinedDatabase } from "../runs/attempt/combined.ts";
 import type { Closable } from "../runs/closing.ts";
 import {
   backendContext,
   type CronBackend,
   type CronClientOptions,
-  contextWith,
+  createStoreContext,
   type StoreContextOptions,
   type TaskContext,
 } from "../runs/context.ts";
 import { callOnce } from "./call.ts";
-import { startWithLock } from "./carried-requests.ts";
+import { startCombined } from "./combined-requests.ts";
 import { keyCommands } from "./commands/key-commands.ts";
 import { onceCommands } from "./commands/once-commands.ts";
 import { type OnceCall, type OncePlan, parseOnce, type SkippingOnceOptions } from "./options.ts";
@@ -70,9 +70,9 @@ export function createOnce(options: CreateOnceOptions = {}): Once & Closable {
   return createOnceFor("createOnce", options);
 }
 
-/** Like `createOnce`, but error messages name the public function `maker`. */
-export function createOnceFor(maker: string, options: CreateOnceOptions): Once & Closable {
-  return onceOver(contextWith(maker, options, keyCommands));
+/** Like `createOnce`, but error messages name the public function `apiName`. */
+export function createOnceFor(apiName: string, options: CreateOnceOptions): Once & Closable {
+  return buildOnce(createStoreContext(apiName, options, keyCommands));
 }
 
 /**
@@ -81,10 +81,10 @@ export function createOnceFor(maker: string, options: CreateOnceOptions): Once &
  * @throws HoldfastError `invalid-argument` for invalid options.
  */
 export function createOnceOver(backend: CronBackend, options: CronClientOptions = {}): Once & Closable {
-  return onceOver(backendContext("createOnceOver", backend, options));
+  return buildOnce(backendContext("createOnceOver", backend, options));
 }
 
-function onceOver(context: TaskContext): Once & Closable {
+function buildOnce(context: TaskContext): Once & Closable {
   const { clock, commands } = context;
   const { createTryStart, requestsPerTry } = chooseRequests(context);
   const createWait = createWaits(clock, commands.subscribe, requestsPerTry);
@@ -111,12 +111,12 @@ function onceOver(context: TaskContext): Once & Closable {
 }
 
 function chooseRequests(context: TaskContext) {
-  const database = carryingDatabase(context);
+  const database = combinedDatabase(context);
   if (!database) {
     const createTryStart = (plan: OncePlan) => startSeparately(context, plan);
     return { createTryStart, requestsPerTry: SEPARATE_REQUESTS_PER_TRY };
   }
   const commands = database.namespace.bind((name) => onceCommands(database.store, name, database.emit));
-  const createTryStart = (plan: OncePlan) => startWithLock(context, database, commands, plan);
+  const createTryStart = (plan: OncePlan) => startCombined(context, database, commands, plan);
   return { createTryStart, requestsPerTry: 1 };
 }

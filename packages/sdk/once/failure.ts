@@ -1,4 +1,4 @@
-import { hideSecrets } from "../runs/attempt/hide-secrets.ts";
+import { redactSecrets } from "../runs/attempt/redact.ts";
 import { decodeResult, type StoredResult } from "../runs/results/result.ts";
 import type { Failed } from "./commands/once-commands.ts";
 
@@ -13,7 +13,7 @@ interface Details {
   readonly response?: StoredResult;
 }
 
-export function describeError(error: unknown): string | null {
+export function serializeError(error: unknown): string | null {
   try {
     return JSON.stringify(pickFields(error));
   } catch {
@@ -23,9 +23,9 @@ export function describeError(error: unknown): string | null {
 }
 
 /** Serializes a failure response, or only its status if the response can't be stored. */
-export function describeResponse(response: Response, { json, types }: StoredResult): string | null {
+export function serializeResponse(response: Response, { json, types }: StoredResult): string | null {
   return json === null
-    ? describeError(response)
+    ? serializeError(response)
     : JSON.stringify({ response: { json, types } } satisfies Details);
 }
 
@@ -33,7 +33,7 @@ function pickFields(error: unknown): Record<string, string | number> {
   const fields: Record<string, string | number> = {};
   for (const name of FIELDS) {
     const value: unknown = Object(error)[name];
-    if (typeof value === "string") fields[name] = hideSecrets(value).slice(0, MAX_FIELD_LENGTH);
+    if (typeof value === "string") fields[name] = redactSecrets(value).slice(0, MAX_FIELD_LENGTH);
     if (typeof value === "number") fields[name] = value;
   }
   return fields;

@@ -1,4 +1,4 @@
-import { newerFormat } from "../runs/commands/replies.ts";
+import { newerFormatError } from "../runs/commands/replies.ts";
 import type { TaskRecord } from "../runs/commands/task-commands.ts";
 import type { OnceState } from "./outcome.ts";
 
@@ -21,6 +21,6 @@ export function stateOf({ state, error }: TaskRecord): OnceState["state"] {
     case "idle":
       return "free";
     case "unknown":
-      throw newerFormat();
+      throw newerFormatError();
   }
 }

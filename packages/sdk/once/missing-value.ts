@@ -2,14 +2,14 @@
 const MISSING_VALUE = /(?<![\p{L}\p{N}])(null|undefined|NaN|\[object \w+\])(?![\p{L}\p{N}])/gu;
 
 /** Checking for these first usually avoids compiling the pattern, which costs milliseconds of Worker CPU time. */
-const SIGNS = ["null", "undefined", "NaN", "[object "];
+const MARKERS = ["null", "undefined", "NaN", "[object "];
 
-const MAIL_ADDRESS = /[\w.+-]{1,64}@[a-zA-Z\d.]+/g;
+const EMAIL_ADDRESS = /[\w.+-]{1,64}@[a-zA-Z\d.]+/g;
 
 /** Returns the words suggesting that a key or scope was built from a missing value. Reveals nothing else from it. */
 export function findMissingValues(text: string): string[] {
-  if (!SIGNS.some((sign) => text.includes(sign))) return [];
-  const words = text.replace(MAIL_ADDRESS, withoutSurname).match(MISSING_VALUE) ?? [];
+  if (!MARKERS.some((marker) => text.includes(marker))) return [];
+  const words = text.replace(EMAIL_ADDRESS, withoutSurname).match(MISSING_VALUE) ?? [];
   return words.map((word) => word.replace(/ \w+/, " …"));
 }
 

@@ -5,7 +5,7 @@ import { checkFunction } from "../runs/check.ts";
 import { taskLock } from "../runs/commands/keys.ts";
 import type { OnceDetails, TaskRecord } from "../runs/commands/task-commands.ts";
 import type { TaskContext } from "../runs/context.ts";
-import { answerOf } from "../runs/results/thrown-success.ts";
+import { toThrownAnswer } from "../runs/results/thrown-success.ts";
 import type { Succeeded } from "./commands/once-commands.ts";
 import { recreateFailure } from "./failure.ts";
 import { stateOf } from "./key-state.ts";
@@ -23,7 +23,7 @@ export interface ForgetOptions<T = unknown> {
 }
 
 export async function peek<T>(context: TaskContext, key: string): Promise<OnceState<T>> {
-  return describe(await read(context, checkKey(key)));
+  return toOnceState(await read(context, checkKey(key)));
 }
 
 export async function forget<T>(
@@ -32,29 +32,32 @@ export async function forget<T>(
   options: ForgetOptions<T>,
 ): Promise<boolean> {
   const { clock, commands } = context;
-  const ask = { once: checkKey(key), id: randomToken(clock) };
+  const params = { once: checkKey(key), id: randomToken(clock) };
   const { onlyIf } = checkKnown(options, ["onlyIf"], "once.forget option");
   checkFunction("onlyIf", onlyIf);
   if (!commands.forget) throw invalid("once.forget needs a backend with a forget command.");
-  if (!onlyIf) return naming(key, commands.forget(ask, {}));
+  if (!onlyIf) return withKeyInErrors(key, commands.forget(params, {}));
 
   const record = await read(context, key);
-  const known = describe<T>(record);
-  if (!record || known.state !== "remembered") return known.state !== "running";
-  if (known.thrown || known.resultDropped !== undefined) return false;
-  const isMeant: unknown = onlyIf(known.result);
+  const current = toOnceState<T>(record);
+  if (!record || current.state !== "remembered") return current.state !== "running";
+  if (current.thrown || current.resultDropped !== undefined) return false;
+  const matches: unknown = onlyIf(current.result);
   // A promise is truthy, so it would clear every result.
-  if (isMeant instanceof Promise) throw invalid("onlyIf must return true or false, not a promise.");
-  if (!isMeant) return false;
-  return naming(key, commands.forget({ ...ask, fence: detailsOf(record).fence }, {}));
+  if (matches instanceof Promise) throw invalid("onlyIf must return true or false, not a promise.");
+  if (!matches) return false;
+  return withKeyInErrors(key, commands.forget({ ...params, fence: detailsOf(record).fence }, {}));
 }
 
 async function read({ commands }: TaskContext, key: string): Promise<TaskRecord | null> {
-  const { records } = await naming(key, commands.look({ tasks: [{ once: key }], results: true }, {}));
+  const { records } = await withKeyInErrors(
+    key,
+    commands.look({ tasks: [{ once: key }], results: true }, {}),
+  );
   return records[0] ?? null;
 }
 
-function describe<T>(record: TaskRecord | null): OnceState<T> {
+function toOnceState<T>(record: TaskRecord | null): OnceState<T> {
   if (record === null) return { state: "free" };
   const state = stateOf(record);
   if (state === "failed")
@@ -62,7 +65,7 @@ function describe<T>(record: TaskRecord | null): OnceState<T> {
   if (state !== "remembered") return { state };
   const decoded = decode<T>(asSucceeded(record, detailsOf(record)));
   if (!("thrown" in decoded)) return { state, ...decoded };
-  return { state, result: undefined as T, thrown: answerOf(decoded.thrown) };
+  return { state, result: undefined as T, thrown: toThrownAnswer(decoded.thrown) };
 }
 
 export function asSucceeded({ result, remembered }: TaskRecord, { resultTypes }: OnceDetails): Succeeded {
@@ -75,6 +78,6 @@ function detailsOf({ once }: TaskRecord): OnceDetails {
   throw new HoldfastError("refused", "the lock service is too old for once.peek and onlyIf: upgrade it.");
 }
 
-function naming<T>(key: string, request: Promise<T>): Promise<T> {
+function withKeyInErrors<T>(key: string, request: Promise<T>): Promise<T> {
   return request.catch((error: unknown) => Promise.reject(withLock(error, [taskLock({ once: key })])));
 }

@@ -24,6 +24,6 @@ export type Start =
 /**
  * Starts an attempt for the key, or returns why it can't. Doesn't wait.
  *
- * @param awaitedAttempt - The attempt this call waited for, or 0 for none. See `OncePlan.shares`.
+ * @param awaitedAttempt - The attempt this call waited for, or 0 for none. See `OncePlan.acceptsShared`.
  */
 export type TryStart = (awaitedAttempt: number) => Promise<Start>;

@@ -1,5 +1,5 @@
 import { cloneOf } from "../runs/results/clone.ts";
-import { ReadResponse } from "../runs/results/codecs.ts";
+import { BufferedResponse } from "../runs/results/codecs.ts";
 import { headersToStore, readUpTo } from "../runs/results/read-response.ts";
 
 /**
@@ -11,7 +11,7 @@ export async function copyResponse(
   response: Response,
   maxBytes: number,
   signal: AbortSignal,
-): Promise<ReadResponse> {
+): Promise<BufferedResponse> {
   const { status, statusText } = response;
   if (status < 200) throw new Error(`it is a Response with status ${status}`);
   if (response.bodyUsed) throw new Error("it is a Response whose body has been read");
@@ -21,10 +21,13 @@ export async function copyResponse(
   if (response.body !== null && typeof response.body.getReader !== "function")
     throw new Error("it is a library's Response, not a native one");
   const { body } = cloneOf(response);
-  const taken = await readUpTo(body, maxBytes, signal);
-  if ("whole" in taken)
-    return new ReadResponse({ status, statusText, headers: headersToStore(response) }, body && taken.whole);
+  const buffered = await readUpTo(body, maxBytes, signal);
+  if ("whole" in buffered)
+    return new BufferedResponse(
+      { status, statusText, headers: headersToStore(response) },
+      body && buffered.whole,
+    );
   // Not awaited, because canceling a clone doesn't settle until the original also ends.
-  taken.longer.cancel().catch(() => {});
+  buffered.longer.cancel().catch(() => {});
   throw new Error(`it is a Response larger than ${maxBytes} bytes`);
 }

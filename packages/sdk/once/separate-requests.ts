@@ -1,7 +1,12 @@
 import { hasCode } from "../core/errors.ts";
 import { type Lease, LockTimeoutError } from "../core/index.ts";
-import { leave } from "../core/lease/held-lease.ts";
-import { createStartRequests, leaseOptions, type Refusal, unknownStateError } from "../runs/attempt/start.ts";
+import { releaseAfterWork } from "../core/lease/held-lease.ts";
+import {
+  createStartRequests,
+  leaseOptions,
+  type StartRejection,
+  unknownStateError,
+} from "../runs/attempt/start.ts";
 import { fingerprintsDiffer } from "../runs/check.ts";
 import type { TaskRecord } from "../runs/commands/task-commands.ts";
 import type { TaskContext } from "../runs/context.ts";
@@ -21,8 +26,8 @@ export function startSeparately(context: TaskContext, plan: OncePlan): TryStart 
   async function readRecord(): Promise<TaskRecord | null> {
     try {
       const { records } = await commands.look(
-        { tasks: [plan.ask.task], results: true },
-        { ...requests.whileWaiting(), signal: plan.signal },
+        { tasks: [plan.params.task], results: true },
+        { ...requests.retryOptions(), signal: plan.signal },
       );
       return records[0] ?? null;
     } catch (error) {
@@ -32,33 +37,33 @@ export function startSeparately(context: TaskContext, plan: OncePlan): TryStart 
     }
   }
 
-  async function beginUnder(lease: Lease, awaitedAttempt: number): Promise<Start> {
+  async function beginWithLease(lease: Lease, awaitedAttempt: number): Promise<Start> {
     let start: Start | undefined;
     try {
       // The awaited attempt may have finished and released the lock just after its record was read.
       const shared = awaitedAttempt > 0 ? findShared(plan, await readRecord(), awaitedAttempt) : undefined;
       if (shared) return shared;
       const reply = await requests.begin(lease, 1, false);
-      start = reply.state === "began" ? reply : finalAnswer(reply);
+      start = reply.state === "began" ? reply : toFinalStart(reply);
       return start;
     } finally {
-      if (start?.state !== "began") await leave(lease);
+      if (start?.state !== "began") await releaseAfterWork(lease);
     }
   }
 
   return async (awaitedAttempt) => {
-    const known = await requests.askOnArrival();
-    if (known.state !== "running" && known.state !== "busy") return finalAnswer(known);
-    const isRunning = known.state === "running";
-    const needsRecord = plan.shares && !plan.skipsIfRunning;
+    const precheck = await requests.precheck();
+    if (precheck.state !== "running" && precheck.state !== "busy") return toFinalStart(precheck);
+    const isRunning = precheck.state === "running";
+    const needsRecord = plan.acceptsShared && !plan.skipsIfRunning;
     // If the key looks free, only read its record if the lock turns out to be held.
     const readsFirst = needsRecord && (plan.shareFailure || isRunning || awaitedAttempt > 0);
     let record = readsFirst ? await readRecord() : null;
     const shared = findShared(plan, record, awaitedAttempt);
     if (shared) return shared;
-    const options = { ...leaseOptions(plan, requests.whileWaiting()), waitMs: 0 };
+    const options = { ...leaseOptions(plan, requests.retryOptions()), waitMs: 0 };
     const lease = await locks.acquire(plan.lockName, options).catch(asBusy);
-    if (!(lease instanceof LockTimeoutError)) return beginUnder(lease, awaitedAttempt);
+    if (!(lease instanceof LockTimeoutError)) return beginWithLease(lease, awaitedAttempt);
     if (needsRecord && !readsFirst) record = await readRecord();
     const attempt = (record?.attempt ?? 0) + (record?.state === "running" ? 0 : 1);
     return { state: "busy", attempt, isRunning, freeInMs: lease.freeInMs, heldForMs: lease.heldForMs };
@@ -81,7 +86,7 @@ function findShared(
   if (once?.shared) {
     const { shared } = once;
     const isForThisCall =
-      shared.attempt >= awaitedAttempt && !fingerprintsDiffer(shared.fingerprint, plan.ask.fingerprint);
+      shared.attempt >= awaitedAttempt && !fingerprintsDiffer(shared.fingerprint, plan.params.fingerprint);
     return isForThisCall ? asSucceeded(record, once) : undefined;
   }
   if (!plan.shareFailure || error === null || state === "succeeded") return undefined;
@@ -89,8 +94,8 @@ function findShared(
   return hasFailed ? { state: "failed", error, details: record.result } : undefined;
 }
 
-function finalAnswer(refusal: Refusal): Start {
-  if (refusal.state === "succeeded") return refusal;
-  if (refusal.state === "mismatch" || refusal.state === "stale") return { state: refusal.state };
+function toFinalStart(rejection: StartRejection): Start {
+  if (rejection.state === "succeeded") return rejection;
+  if (rejection.state === "mismatch" || rejection.state === "stale") return { state: rejection.state };
   throw unknownStateError();
 }

@@ -1,6 +1,6 @@
-import { WHOLE_NOTATION } from "../runs/results/codecs.ts";
+import { FULL_CODECS } from "../runs/results/codecs.ts";
 import { isResponse } from "../runs/results/response-rule.ts";
-import { decodeResult, encodeResult, refusalFor, type StoredResult } from "../runs/results/result.ts";
+import { decodeResult, encodeResult, type StoredResult, unstorableResult } from "../runs/results/result.ts";
 import type { StoredThrow, ThrownSuccess } from "../runs/results/thrown-success.ts";
 import type { Succeeded } from "./commands/once-commands.ts";
 import { copyResponse } from "./response.ts";
@@ -10,7 +10,7 @@ import { copyResponse } from "./response.ts";
 // while this version still finds the result and its types.
 
 export interface EncodedResult extends StoredResult {
-  readonly needsWholeNotation?: boolean;
+  readonly needsFullCodecs?: boolean;
 }
 
 /** Stored in the types field to mark the result as a thrown redirect or 404. */
@@ -23,15 +23,15 @@ export async function encode(
   signal: AbortSignal,
 ): Promise<EncodedResult> {
   if (isResponse(result)) {
-    const encodeRead = (read: unknown) => encodeWhole(read, maxLength);
-    return copyResponse(result, maxLength, signal).then(encodeRead, refusalFor);
+    const encodeRead = (read: unknown) => encodeFull(read, maxLength);
+    return copyResponse(result, maxLength, signal).then(encodeRead, unstorableResult);
   }
   const stored = encodeResult(result, maxLength);
-  return stored.refusal === undefined ? stored : encodeWhole(result, maxLength);
+  return stored.refusal === undefined ? stored : encodeFull(result, maxLength);
 }
 
-function encodeWhole(result: unknown, maxLength: number): EncodedResult {
-  return { ...encodeResult(result, maxLength, WHOLE_NOTATION), needsWholeNotation: true };
+function encodeFull(result: unknown, maxLength: number): EncodedResult {
+  return { ...encodeResult(result, maxLength, FULL_CODECS), needsFullCodecs: true };
 }
 
 export function encodeThrown({ stored }: ThrownSuccess): EncodedResult {

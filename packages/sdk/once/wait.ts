@@ -1,4 +1,4 @@
-import { atMost, type Clock, elapsedMs, instant, randomFraction, sleep } from "../core/clock.ts";
+import { type Clock, elapsedMs, instant, raceTimeout, randomFraction, sleep } from "../core/clock.ts";
 import { randomToken } from "../core/commands/target.ts";
 import { LockTimeoutError } from "../core/index.ts";
 import { WakeUps } from "../core/queue/wake-ups.ts";
@@ -43,9 +43,9 @@ export function createWaits(
 function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: number): Wait {
   const { lockName, waitMs, signal } = plan;
   const started = instant(clock);
-  const leftMs = () => waitMs - elapsedMs(clock, started);
+  const remainingMs = () => waitMs - elapsedMs(clock, started);
   let triesLeft = maxTries;
-  const isOver = () => leftMs() <= 0 || triesLeft <= 0;
+  const isOver = () => remainingMs() <= 0 || triesLeft <= 0;
   let listener: Listener | undefined;
   /** Whether the stream was open before the latest try, so no later notification can be missed. */
   let wasListening = false;
@@ -53,14 +53,14 @@ function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: nu
   let polls = 0;
   let notifications = 0;
 
-  function growingMs({ firstMs, factor, maxMs }: typeof POLLING, step: number): number {
+  function backoffMs({ firstMs, factor, maxMs }: typeof POLLING, step: number): number {
     return Math.min(firstMs * factor ** step, maxMs) * (0.75 + randomFraction(clock) / 4);
   }
 
-  function pauseMs({ isRunning, freeInMs }: Busy): number {
-    const pacedMs = growingMs(wasListening && isRunning ? LISTENING : POLLING, polls++);
+  function pollDelayMs({ isRunning, freeInMs }: Busy): number {
+    const intervalMs = backoffMs(wasListening && isRunning ? LISTENING : POLLING, polls++);
     // Spread a limited number of tries over the whole wait.
-    return Math.max(Math.min(pacedMs, Math.max(freeInMs + 1, POLLING.firstMs)), leftMs() / triesLeft);
+    return Math.max(Math.min(intervalMs, Math.max(freeInMs + 1, POLLING.firstMs)), remainingMs() / triesLeft);
   }
 
   /**
@@ -68,9 +68,9 @@ function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: nu
    * first are throttled to the polling rate; otherwise each waiter would send one request per other waiter.
    */
   async function awaitNotification(inbox: Listener["inbox"], ms: number): Promise<void> {
-    const quietMs = notifications === 0 ? 0 : Math.min(growingMs(POLLING, notifications - 1), ms);
-    if (quietMs > 0) await sleep(clock, quietMs, signal);
-    if (!(await inbox.next(ms - quietMs, signal))) return;
+    const throttleMs = notifications === 0 ? 0 : Math.min(backoffMs(POLLING, notifications - 1), ms);
+    if (throttleMs > 0) await sleep(clock, throttleMs, signal);
+    if (!(await inbox.next(ms - throttleMs, signal))) return;
     while (await inbox.next(0, signal)) {
       // The next try covers these notifications too.
     }
@@ -97,12 +97,12 @@ function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: nu
       const { wakeUps, inbox } = listener;
       if (!wakeUps.open && wakeUps.supported) {
         wasListening = false;
-        await atMost(clock, Math.min(graceMs, leftMs()), wakeUps.ready(), signal);
+        await raceTimeout(clock, Math.min(graceMs, remainingMs()), wakeUps.ready(), signal);
         graceMs = 0;
       }
       // The attempt may have ended just before the stream opened.
       const mayHaveMissed = wakeUps.open && !wasListening;
-      if (!mayHaveMissed) await awaitNotification(inbox, Math.min(pauseMs(busy), leftMs()));
+      if (!mayHaveMissed) await awaitNotification(inbox, Math.min(pollDelayMs(busy), remainingMs()));
       signal?.throwIfAborted();
       wasListening = wakeUps.open;
       triesLeft--;

@@ -1,12 +1,12 @@
 import type { Background } from "../core/background.ts";
 import { Closing } from "../core/calls/closing.ts";
-import { endLeases, waitWhile, whenTimeIsUp } from "../core/calls/wind-down.ts";
+import { closeDeadline, endLeases, waitWhile } from "../core/calls/shutdown.ts";
 import type { Clock } from "../core/clock.ts";
 import { HoldfastError } from "../core/errors.ts";
-import { isHeldLease, LEAVE_MS } from "../core/lease/held-lease.ts";
-import type { LeaseKeeper } from "../core/lease/keeper.ts";
+import { isHeldLease, RELEASE_WAIT_MS } from "../core/lease/held-lease.ts";
 import type { Lease } from "../core/lease/lease.ts";
 import type { LeaseState } from "../core/lease/lease-state.ts";
+import type { LeaseManager } from "../core/lease/manager.ts";
 import { releaseLater } from "../core/lease/release.ts";
 import { perRequest } from "../core/request-scope.ts";
 
@@ -34,8 +34,8 @@ export interface Closable {
 
 /** Thrown when a function didn't run because its client is closed. Another process can run it. */
 export class ClosedError extends HoldfastError {
-  constructor(maker: string) {
-    super("invalid-argument", `this ${maker} client is closed. Create a new one.`);
+  constructor(apiName: string) {
+    super("invalid-argument", `this ${apiName} client is closed. Create a new one.`);
   }
 }
 
@@ -51,28 +51,28 @@ export interface OpenRuns {
 /**
  * @param ownLocks - The locks client, if this client created it. Otherwise, only this client's run leases are ended.
  */
-export function createOpenRuns(maker: string, clock: Clock, ownLocks: Closable | undefined): OpenRuns {
+export function createOpenRuns(apiName: string, clock: Clock, ownLocks: Closable | undefined): OpenRuns {
   const current = perRequest(() => ({ count: 0, leases: new Set<LeaseState>() }));
-  const keepers = new WeakMap<LeaseState, LeaseKeeper>();
+  const managers = new WeakMap<LeaseState, LeaseManager>();
 
   async function windDown(until: AbortSignal | undefined): Promise<void> {
     const open = current();
-    const finishBy = whenTimeIsUp(clock, until);
-    const release = (lease: LeaseState) => releaseLater(keepers.get(lease) as LeaseKeeper, lease);
+    const finishBy = closeDeadline(clock, until);
+    const release = (lease: LeaseState) => releaseLater(managers.get(lease) as LeaseManager, lease);
     try {
       await (ownLocks?.close({ until }) ?? endLeases(clock, finishBy, open.leases, release));
     } finally {
       // Wait for pending withdrawals, or the next process would mistake those starts for crashes.
       await waitWhile(
         clock,
-        () => finishBy() + LEAVE_MS,
+        () => finishBy() + RELEASE_WAIT_MS,
         () => open.count > 0,
       );
     }
   }
 
   return {
-    closing: new Closing(() => new ClosedError(maker), windDown),
+    closing: new Closing(() => new ClosedError(apiName), windDown),
     begin() {
       const open = current();
       open.count++;
@@ -81,8 +81,8 @@ export function createOpenRuns(maker: string, clock: Clock, ownLocks: Closable |
     addLease(lease) {
       if (ownLocks || !isHeldLease(lease)) return;
       const { leases } = current();
-      const { leaseState: state, keeper } = lease;
-      keepers.set(state, keeper);
+      const { leaseState: state, keeper: manager } = lease;
+      managers.set(state, manager);
       leases.add(state);
       state.onEnd(() => leases.delete(state));
     },

@@ -97,47 +97,47 @@ export type TaskContext = Context<TaskCommands>;
 
 const CLIENT_OPTIONS: readonly string[] = ["host", "onEvent", "waitUntil", "clock"];
 
-/** Creates a store-backed client's context. `maker` is the name of the public function that was called. */
-export function contextWith<Commands extends TaskCommands>(
-  maker: string,
+/** Creates a store-backed client's context. `apiName` is the name of the public function that was called. */
+export function createStoreContext<Commands extends TaskCommands>(
+  apiName: string,
   options: StoreContextOptions,
   createCommands: (store: Store, namespace: string, locks?: InspectsLocks) => Commands,
 ): Context<Commands> {
-  const store = chooseStore(maker, options);
+  const store = chooseStore(apiName, options);
   const {
     store: _store,
     env: _env,
-    namespace: given,
+    namespace: namespaceOption,
     locks,
     clock = defaultClock(store),
     ...others
-  } = checkKnown(options, [...STORE_OPTION, "namespace", "locks", ...CLIENT_OPTIONS], `${maker} option`);
+  } = checkKnown(options, [...STORE_OPTION, "namespace", "locks", ...CLIENT_OPTIONS], `${apiName} option`);
   const rest = { ...others, clock };
-  checkKeepsValues(maker, store);
+  checkKeepsValues(apiName, store);
   // Records would go to the default store, which may not be the database the locks use.
   if (locks !== undefined && !("store" in options))
-    throw invalid(`${maker} needs the lock client's store: { locks, store }.`);
-  const namespace = chooseNamespace(maker, store, given);
+    throw invalid(`${apiName} needs the lock client's store: { locks, store }.`);
+  const namespace = chooseNamespace(apiName, store, namespaceOption);
   const commands = namespace.bind((name) => createCommands(store, name, locks));
-  if (locks !== undefined) return createContext(maker, { commands, locks }, rest);
+  if (locks !== undefined) return createContext(apiName, { commands, locks }, rest);
   const { host: _, ...lockOptions } = rest;
-  const mutexes = createTaskMutexes(maker, { store, namespace: given, ...lockOptions });
+  const mutexes = createTaskMutexes(apiName, { store, namespace: namespaceOption, ...lockOptions });
   const inspect = async (name: string) => {
     const [state] = await inspectLocks(store, namespace.current(), [name], {});
     return state as LockState;
   };
-  const context = createContext(maker, { commands, locks: { ...mutexes, inspect } }, rest, mutexes);
+  const context = createContext(apiName, { commands, locks: { ...mutexes, inspect } }, rest, mutexes);
   return { ...context, database: { store, namespace, locks: mutexes, emit: emitter(rest.onEvent) } };
 }
 
-/** Like `contextWith`, for any backend. */
-export function backendContext(maker: string, backend: CronBackend, options: CronClientOptions): Context {
+/** Like `createStoreContext`, for any backend. */
+export function backendContext(apiName: string, backend: CronBackend, options: CronClientOptions): Context {
   checkKnown(backend, ["commands", "locks"], "backend part");
-  return createContext(maker, backend, checkKnown(options, CLIENT_OPTIONS, `${maker} option`));
+  return createContext(apiName, backend, checkKnown(options, CLIENT_OPTIONS, `${apiName} option`));
 }
 
 function createContext<Commands>(
-  maker: string,
+  apiName: string,
   { commands, locks }: Pick<Context<Commands>, "commands" | "locks">,
   { host, onEvent, waitUntil, clock = systemClock }: CronClientOptions,
   ownLocks?: Closable,
@@ -148,14 +148,14 @@ function createContext<Commands>(
   for (const [name, part] of Object.entries({ commands, locks }))
     if (typeof part !== "object" || part === null) throw invalid(`a backend needs ${name}.`);
   if (host !== undefined) checkText("host", host, TASK_LIMITS.hostLength);
-  const open = createOpenRuns(maker, clock, ownLocks);
+  const open = createOpenRuns(apiName, clock, ownLocks);
   return {
     commands,
     locks,
     clock,
     host: host ?? null,
     emit: (event) => notify(onEvent, event),
-    background: awaitedOnClose(open, createBackground(maker, waitUntil)),
+    background: awaitedOnClose(open, createBackground(apiName, waitUntil)),
     open,
   };
 }

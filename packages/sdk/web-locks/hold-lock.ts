@@ -1,5 +1,5 @@
 import { guardSignal } from "../core/abort.ts";
-import { atMost } from "../core/clock.ts";
+import { raceTimeout } from "../core/clock.ts";
 import { type Lease, systemClock } from "../core/index.ts";
 import { beginWork } from "../core/lease/begin-work.ts";
 import { keepAlive } from "../core/lease/held-lease.ts";
@@ -98,7 +98,7 @@ export function holdLock(
   async function end(settleRequest: () => void): Promise<void> {
     // If the store doesn't respond, the release continues in the background and the lock isn't reported as lost.
     const released = queue.add(() => lease.release()).catch(() => "released");
-    const outcome = await atMost(systemClock, PATIENCE_MS, released, undefined);
+    const outcome = await raceTimeout(systemClock, PATIENCE_MS, released, undefined);
     if (settled) return;
     stop();
     if (outcome === "lost" || outcome === "expired")

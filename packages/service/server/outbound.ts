@@ -1,5 +1,5 @@
 import { systemClock } from "@holdfast/sdk";
-import { atMost, cloudflareError, explained, networkFailure } from "@holdfast/sdk/internal";
+import { cloudflareError, networkFailure, raceTimeout, withExplanation } from "@holdfast/sdk/internal";
 
 // Describes failures of the service's own requests. The text never includes the URL or quotes a response body. It's
 // logged in full, and `Problem` removes the platform's explanation before a caller sees it.
@@ -13,7 +13,7 @@ const BODY_WAIT_MS = 1000;
 
 /** Describes an error response by its status and Cloudflare's error code, if any. Consumes the body. */
 export async function describeResponse({ status, body }: Response): Promise<string> {
-  return explained(`HTTP ${status}`, describeErrorPage(body ? await readStart(body) : ""));
+  return withExplanation(`HTTP ${status}`, describeErrorPage(body ? await readStart(body) : ""));
 }
 
 /** Returns "" unless the text is from one of Cloudflare's error pages. */
@@ -38,7 +38,7 @@ async function readStart(body: ReadableStream<Uint8Array>): Promise<string> {
       text += decoder.decode(value, { stream: true });
     }
   };
-  await atMost(systemClock, BODY_WAIT_MS, read(), undefined).catch(() => {});
+  await raceTimeout(systemClock, BODY_WAIT_MS, read(), undefined).catch(() => {});
   reader.cancel().catch(() => {});
   return text;
 }

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { carriesWork, tryAcquireWith } from "../../../packages/sdk/core/calls/work.ts";
+import { supportsWork, tryAcquireWith } from "../../../packages/sdk/core/calls/work.ts";
 import { workScripts } from "../../../packages/sdk/core/commands/work.ts";
 import { createLocks, quorumStore, restStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
@@ -26,7 +26,7 @@ onEveryEngine("work that travels with a grant", (fixture) => {
 
   it("is carried by the locks of one database and their copies, not by a quorum", () => {
     const nodes = [1, 2, 3].map((n) => restStore({ url: `http://127.0.0.1:${n}`, token: TOKEN }));
-    expect(carriesWork({ ...fixture.client().locks })).toBe(true);
-    expect(carriesWork(createLocks({ store: quorumStore(nodes) }))).toBe(false);
+    expect(supportsWork({ ...fixture.client().locks })).toBe(true);
+    expect(supportsWork(createLocks({ store: quorumStore(nodes) }))).toBe(false);
   });
 });

@@ -2,7 +2,7 @@ import { Redis } from "@upstash/redis";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { createClient } from "../../../packages/sdk/client/index.ts";
 import { createLocks, quorumStore, restStore } from "../../../packages/sdk/core/index.ts";
-import { platformWords } from "../../../packages/sdk/core/store/redact.ts";
+import { safeErrorMessage } from "../../../packages/sdk/core/store/redact.ts";
 import { durableObjectStore } from "../../../packages/sdk/stores/durable-object/index.ts";
 import type { Connection } from "../../../packages/sdk/stores/redis/store/connection.ts";
 import { sendOver } from "../../../packages/sdk/stores/redis/store/send.ts";
@@ -153,7 +153,7 @@ it.each([
   ["80:error:0A00010B:SSL routines:tls_get_more_records:wrong version number:../ssl/record.c:354:", ""],
   ["lookup of redis-main failed", "lookup of … failed"],
 ])("masks addresses and credentials in %j", (message, expected) => {
-  expect(platformWords(message, ["http://redis-main/"])).toBe(expected);
+  expect(safeErrorMessage(message, ["http://redis-main/"])).toBe(expected);
 });
 
 it("a runtime without performance.now() gets a clear error from the first call", async () => {

@@ -23,9 +23,9 @@ it("the server's clock may be set: its latest reply counts, and no lease begins 
   const serverClock = createServerClock(clock);
   const startOf = (grantedAt: number) => serverClock.deadline(grantedAt, 2000)?.from.now;
   expect(startOf(5000)).toBeUndefined();
-  serverClock.note(instant(clock), 70_000);
+  serverClock.record(instant(clock), 70_000);
   clock.freeze(100);
   expect(startOf(999_000)).toBe(100);
-  serverClock.note(instant(clock), 60_000);
+  serverClock.record(instant(clock), 60_000);
   expect(startOf(60_000)).toBe(100);
 });

@@ -10,7 +10,7 @@ import type {
 import type { Client } from "../client.ts";
 import { clientInternals } from "../internals.ts";
 import { fits, pagePath, segment } from "../transport/requests.ts";
-import type { Answer } from "../transport/transport.ts";
+import type { ServiceResponse } from "../transport/transport.ts";
 import { beginAtAnyService, finishAtAnyService } from "./legacy.ts";
 
 /**
@@ -101,11 +101,11 @@ const FINISHED: ReadonlySet<FinishReply["state"]> = new Set(["recorded", "stale"
 
 /** Accepts only known states. The job must not run if a newer service returns an unknown one. */
 function readState<Reply extends { readonly state: string }>(states: ReadonlySet<Reply["state"]>) {
-  return (answer: Answer): Reply | undefined =>
+  return (answer: ServiceResponse): Reply | undefined =>
     states.has(answer.body.state as Reply["state"]) ? readTimed(answer) : undefined;
 }
 
 /** Returns the body if it has a valid timestamp. A proxy's response might not. */
-function readTimed<Reply>({ body }: Answer): Reply | undefined {
+function readTimed<Reply>({ body }: ServiceResponse): Reply | undefined {
   return Number.isSafeInteger(body.now) ? (body as Reply) : undefined;
 }

@@ -1,4 +1,4 @@
-import { atMost, backgroundTimer, systemClock } from "../../core/clock.ts";
+import { backgroundTimer, raceTimeout, systemClock } from "../../core/clock.ts";
 import { HoldfastError, invalid } from "../../core/errors.ts";
 import type { RunOptions } from "../../core/store/store.ts";
 
@@ -47,7 +47,7 @@ export class Absence {
       throw invalid("this client's page was removed. Create a client in the page that uses it.");
     const { signal, budgetMs = Number.POSITIVE_INFINITY, patienceMs = budgetMs } = options;
     const limitMs = waits ? Math.min(patienceMs, budgetMs) : budgetMs;
-    if (!(await atMost(systemClock, limitMs, this.#over, signal)))
+    if (!(await raceTimeout(systemClock, limitMs, this.#over, signal)))
       throw new HoldfastError("unavailable", "the user left the page, so the lock wasn't requested.");
   }
 }

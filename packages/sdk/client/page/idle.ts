@@ -1,5 +1,5 @@
 import { checkMs } from "../../core/check.ts";
-import { atMost, type Clock, elapsedMs, instant } from "../../core/clock.ts";
+import { type Clock, elapsedMs, instant, raceTimeout } from "../../core/clock.ts";
 import { invalid } from "../../core/errors.ts";
 import type { Lease } from "../../core/index.ts";
 import { MAX_WAIT_MS } from "../../core/limits.ts";
@@ -48,7 +48,7 @@ export function whenIdle(clock: Clock, idleMs: number, { isExcused, save, letGo 
   async function check(): Promise<void> {
     if (isExcused?.()) onActivity();
     const idleSince = isIdle() && activeAt;
-    if (idleSince) await atMost(clock, MAX_SAVE_MS, reportingErrors(save), undefined);
+    if (idleSince) await raceTimeout(clock, MAX_SAVE_MS, reportingErrors(save), undefined);
     if (isStopped) return;
     if (idleSince === activeAt) {
       stop();

@@ -1,7 +1,7 @@
 import { instant, msUntil, sleep } from "../../core/clock.ts";
 import type { LeaseState } from "../../core/lease/lease-state.ts";
-import { readRemaining } from "../transport/answers.ts";
 import { extensions } from "../transport/requests.ts";
+import { readRemaining } from "../transport/responses.ts";
 import type { Transport } from "../transport/transport.ts";
 import { pageClock } from "./page-clock.ts";
 import { pageWorker } from "./page-worker.ts";

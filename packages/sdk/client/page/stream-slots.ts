@@ -21,7 +21,7 @@ function browserLocks(): LockManager | undefined {
 /** True while the page is unloading or in the back/forward cache. */
 let isLeft = false;
 
-function notePageTransition({ type }: Event): void {
+function recordPageTransition({ type }: Event): void {
   isLeft = type === "pagehide";
 }
 
@@ -35,7 +35,7 @@ const isHidden = () => globalThis.document?.visibilityState === "hidden";
 export async function inSlot(url: string, stream: () => Promise<void>, giveUp: () => void): Promise<void> {
   if (!needsSlot(url)) return stream();
   // Adding the same listener again has no effect.
-  for (const type of ["pagehide", "pageshow"]) addEventListener(type, notePageTransition, true);
+  for (const type of ["pagehide", "pageshow"]) addEventListener(type, recordPageTransition, true);
   const { origin } = new URL(url);
   for (const slot of isHidden() ? SLOTS.slice(0, 1) : [...SLOTS].reverse()) {
     // Don't request a lock after `pagehide`. Its callback would run in the back/forward cache, and Chromium would

@@ -1,4 +1,4 @@
-import { completeSignal } from "../../core/abort.ts";
+import { polyfillSignal } from "../../core/abort.ts";
 import { systemClock } from "../../core/clock.ts";
 import {
   type AcquireOptions,
@@ -9,7 +9,7 @@ import {
   type Locks,
 } from "../../core/index.ts";
 import { isHeldLease } from "../../core/lease/held-lease.ts";
-import type { Place } from "../attempts.ts";
+import type { QueuePosition } from "../attempts.ts";
 import { clientInternals } from "../internals.ts";
 import { whenIdle } from "../page/idle.ts";
 import { asError } from "../transport/problems.ts";
@@ -98,11 +98,11 @@ export class LockRun {
 
   async #wait(): Promise<void> {
     const { locks, name, options } = this.#request;
-    const signal = completeSignal(this.#waiting.signal);
+    const signal = polyfillSignal(this.#waiting.signal);
     const show = (state: LockState) => {
       if (!signal.aborted) this.#show(state);
     };
-    const onPlace = (place: Place | undefined) => {
+    const onPlace = (place: QueuePosition | undefined) => {
       this.#hash = place?.hash;
       show(place ? { status: "waiting", position: place.position, freeInMs: place.freeInMs } : WAITING);
     };
@@ -124,7 +124,7 @@ export class LockRun {
    */
   async #steal(): Promise<void> {
     const { locks, name, options } = this.#request;
-    const signal = completeSignal(this.#running.signal);
+    const signal = polyfillSignal(this.#running.signal);
     try {
       this.#hold(await locks.acquire(name, { ...options, steal: true, signal }));
     } catch (error) {

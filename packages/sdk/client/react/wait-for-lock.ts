@@ -1,8 +1,8 @@
-import { abortedBy } from "../../core/abort.ts";
+import { combineSignals } from "../../core/abort.ts";
 import { type Clock, instant, msUntil, sleep } from "../../core/clock.ts";
 import { HoldfastError, hasCode } from "../../core/errors.ts";
 import type { AcquireOptions, Lease, Locks } from "../../core/index.ts";
-import type { Place } from "../attempts.ts";
+import type { QueuePosition } from "../attempts.ts";
 import { clientInternals } from "../internals.ts";
 
 const MIN_PAUSE_MS = 250;
@@ -10,7 +10,7 @@ const MAX_PAUSE_MS = 10_000;
 
 export interface WaitListener {
   /** Called with `undefined` when the queue entry is gone. */
-  onPlace(place: Place | undefined): void;
+  onPlace(place: QueuePosition | undefined): void;
   onOffline(error: HoldfastError): void;
 }
 
@@ -52,7 +52,7 @@ export async function waitForLock(
 async function pauseUntilOnline(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
   const online = new AbortController();
   const onOnline = () => online.abort();
-  const either = abortedBy(signal, online.signal);
+  const either = combineSignals(signal, online.signal);
   globalThis.addEventListener?.("online", onOnline);
   await sleep(clock, ms, either.signal).catch(() => {});
   globalThis.removeEventListener?.("online", onOnline);

@@ -3,7 +3,7 @@ import type { LockKind } from "../../core/commands/target.ts";
 // The request and response fields the client uses. The service depends on the SDK, so its schemas can't be imported
 // here. `test/client/bodies.test.ts` type-checks the two against each other.
 
-interface Terms {
+interface AcquireParams {
   ttlMs: number;
   metadata?: unknown;
   attemptId: string;
@@ -19,11 +19,11 @@ export interface RequestedKind {
   weight?: number;
 }
 
-export interface AcquireRequest extends RequestedKind, Terms {
+export interface AcquireRequest extends RequestedKind, AcquireParams {
   inQueue?: { channel: string; nonce: string; forMs: number; waitedMs?: number };
 }
 
-export interface AcquireAllRequest extends Terms {
+export interface AcquireAllRequest extends AcquireParams {
   names: string[];
 }
 

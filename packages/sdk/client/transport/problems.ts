@@ -1,6 +1,6 @@
 import { HoldfastError, REFUSAL_REASONS, UnacknowledgedError } from "../../core/errors.ts";
 import { cloudflareError } from "../../core/store/cloudflare-error.ts";
-import { explained, platformWords } from "../../core/store/redact.ts";
+import { safeErrorMessage, withExplanation } from "../../core/store/redact.ts";
 import type { ProblemBody } from "./bodies.ts";
 
 /** An error response body (RFC 9457), possibly incomplete. */
@@ -40,11 +40,11 @@ export function isOutage(status: number, problem: Problem): boolean {
 }
 
 /** Statuses a proxy uses to reject the caller or request. Retrying wouldn't help. */
-const VERDICTS = [401, 403, 413];
+const REJECTION_STATUSES = [401, 403, 413];
 
 /** Whether another server responded instead of the service, such as a proxy returning 404 during a deployment. */
 export function isFromProxy(status: number, problem: Problem): boolean {
-  return ownTitle(problem) === "" && !VERDICTS.includes(status);
+  return ownTitle(problem) === "" && !REJECTION_STATUSES.includes(status);
 }
 
 /** Creates the error for a non-retryable response. `name` is the lock name, if any, and `text` is the response body. */
@@ -98,9 +98,9 @@ function refusal(answered: string, problem: Problem): HoldfastError {
 /** Wraps other errors for states that can only expose a HoldfastError. */
 export function asError(error: unknown): HoldfastError {
   if (error instanceof HoldfastError) return error;
-  const message = explained(
+  const message = withExplanation(
     "the call to the lock service failed",
-    platformWords((error as Error | undefined)?.message),
+    safeErrorMessage((error as Error | undefined)?.message),
   );
   return new HoldfastError("unavailable", `${message}.`, { cause: error });
 }

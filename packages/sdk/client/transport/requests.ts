@@ -82,7 +82,7 @@ export function acquireAllBody(
 export function withdrawals(targets: readonly Target[], claim: Claim, terms: AttemptTerms): Call[] {
   const [first] = targets;
   if (targets.length > 1)
-    return portions(targets, MAX_BYTES - 2000).map((part) => ({
+    return toBatches(targets, MAX_BYTES - 2000).map((part) => ({
       path: "v1/leases/withdraw",
       body: acquireAllBody(
         part.map(({ name }) => name),
@@ -102,7 +102,7 @@ export function releases(
   { attempt, owner }: Claim,
   waitedMs?: number,
 ): Call[] {
-  return portions(leases).map((part) => {
+  return toBatches(leases).map((part) => {
     const body: ReleaseAllRequest = {
       owner,
       attemptId: attempt,
@@ -116,15 +116,15 @@ export function releases(
 export type Extension = ExtendAllRequest["leases"][number];
 
 export function extensions(rows: readonly Extension[]): { call: Call; count: number }[] {
-  return portions(rows).map((leases) => ({
+  return toBatches(rows).map((leases) => ({
     call: { path: "v1/leases/extend", body: { leases } satisfies ExtendAllRequest, name: leases[0]?.name },
     count: leases.length,
   }));
 }
 
 /** Splits watched lock names into request-sized batches. */
-export function namePortions(names: readonly string[]): string[][] {
-  return portions(names, MAX_BYTES - 500, MAX_WATCHED);
+export function nameBatches(names: readonly string[]): string[][] {
+  return toBatches(names, MAX_BYTES - 500, MAX_WATCHED);
 }
 
 export function fits(body: object): boolean {
@@ -135,7 +135,7 @@ export function countBytes(body: object | string): number {
   return new TextEncoder().encode(JSON.stringify(body)).length;
 }
 
-function portions<Row extends object | string>(
+function toBatches<Row extends object | string>(
   rows: readonly Row[],
   most: number = MAX_BYTES - 500,
   maxRows: number = MAX_ROWS,

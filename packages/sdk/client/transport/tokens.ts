@@ -115,7 +115,7 @@ const CHECK_MS = 2000;
  * Keeps the token fresh while the page has anything to release, even without requests, because a closing page has no
  * time to fetch one. Call the returned function whenever `isNeeded` may have become true.
  */
-export function tokenKeeper(tokens: Tokens, clock: Clock, isNeeded: () => boolean): () => void {
+export function tokenRefresher(tokens: Tokens, clock: Clock, isNeeded: () => boolean): () => void {
   let isScheduled = false;
   function schedule(): void {
     if (isScheduled) return;

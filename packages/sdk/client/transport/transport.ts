@@ -1,4 +1,4 @@
-import { atMost } from "../../core/clock.ts";
+import { raceTimeout } from "../../core/clock.ts";
 import { hasCode, invalid } from "../../core/errors.ts";
 import { platformFetch } from "../../core/store/exchange.ts";
 import {
@@ -11,7 +11,7 @@ import {
   type TryOutcome,
   withRetries,
 } from "../../core/store/index.ts";
-import { explained } from "../../core/store/redact.ts";
+import { withExplanation } from "../../core/store/redact.ts";
 import type { RunOptions } from "../../core/store/store.ts";
 import {
   explanationOf,
@@ -33,7 +33,7 @@ export interface Call {
 }
 
 /** A response. For errors, the body is a `Problem`. */
-export interface Answer {
+export interface ServiceResponse {
   readonly status: number;
   readonly body: Record<string, unknown> & Problem;
 }
@@ -98,13 +98,15 @@ export function createTransport({
     };
     const settled = token.catch(() => failed);
     const text = `getToken returned no token within ${Math.round(limitMs)} ms`;
-    return (await atMost(clock, limitMs, settled, signal)) ?? { retry: "timeout", text, isOutage: false };
+    return (
+      (await raceTimeout(clock, limitMs, settled, signal)) ?? { retry: "timeout", text, isOutage: false }
+    );
   }
 
   async function tryOnce<T>(
     call: Call,
     options: RunOptions,
-    read: (answer: Answer) => T | undefined,
+    read: (answer: ServiceResponse) => T | undefined,
     limitMs: number,
     mayRefresh: boolean,
   ): Promise<TryOutcome<T>> {
@@ -126,7 +128,7 @@ export function createTransport({
     // A fresh token may allow a lock that this one doesn't, such as a new document's.
     const lacksName = status === 403 && call.name !== undefined;
     const hasNextToken = lacksName
-      ? mayRefresh && (await atMost(clock, leftMs(), tokens.replace(), options.signal))
+      ? mayRefresh && (await raceTimeout(clock, leftMs(), tokens.replace(), options.signal))
       : status === 401 && tokens.refuse(token);
     if (hasNextToken && mayRefresh)
       // Skip `onSend` for the retry, because the rejected request had no effect and leaves nothing to withdraw.
@@ -134,7 +136,7 @@ export function createTransport({
     if (isTemporary(status, body))
       return {
         retry: "status",
-        text: explained(`HTTP ${status}${ownTitle(body)}`, explanationOf(body, text)),
+        text: withExplanation(`HTTP ${status}${ownTitle(body)}`, explanationOf(body, text)),
         isOutage: isOutage(status, body),
         afterMs: retryAfterMs(headers.get("retry-after"), clock),
       };
@@ -147,7 +149,7 @@ export function createTransport({
     if (hasAnswered && isFromProxy(status, body))
       return {
         retry: "status",
-        text: explained(`a different server responded (HTTP ${status})`, explanationOf(body, text)),
+        text: withExplanation(`a different server responded (HTTP ${status})`, explanationOf(body, text)),
         isOutage: true,
       };
     throw problemError(status, body, call.name, text);
@@ -159,7 +161,11 @@ export function createTransport({
      * Retries until `read` accepts a response. `read` also receives conflicts (409), and returns `undefined` for
      * anything the service wouldn't send. Rejects with the same errors as a store's `run`.
      */
-    async call<T>(call: Call, options: RunOptions, read: (answer: Answer) => T | undefined): Promise<T> {
+    async call<T>(
+      call: Call,
+      options: RunOptions,
+      read: (answer: ServiceResponse) => T | undefined,
+    ): Promise<T> {
       const run = unreachable && !options.patienceMs ? { ...options, retryWhile: () => false } : options;
       /** Whether the last try may have failed CORS, which the browser reports as an immediate network error. */
       let mayBeRefused = false;

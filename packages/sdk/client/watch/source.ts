@@ -1,8 +1,8 @@
 import { systemClock } from "../../core/clock.ts";
 import type { Clock, Locks } from "../../core/index.ts";
 import { clientInternals } from "../internals.ts";
-import { namePortions } from "../transport/requests.ts";
-import { type Answer, parseJson } from "../transport/transport.ts";
+import { nameBatches } from "../transport/requests.ts";
+import { parseJson, type ServiceResponse } from "../transport/transport.ts";
 import { isPeople, type People } from "./watched-lock.ts";
 
 /** Supplies lock states. Both `read` and `follow` omit locks the token can't access. */
@@ -33,11 +33,11 @@ export function sourceOf(locks: Locks): Source {
     async read(names, signal) {
       const readPortion = (names: readonly string[]) =>
         transport.call({ path: "v1/watch/once", body: { names } }, { signal }, readStates);
-      return (await Promise.all(namePortions(names).map(readPortion))).flat();
+      return (await Promise.all(nameBatches(names).map(readPortion))).flat();
     },
     async follow(names, { onState, onOpen }, signal) {
       // Fall back to polling if the names don't fit in one request.
-      if (namePortions(names).length > 1) return;
+      if (nameBatches(names).length > 1) return;
       const onEvent = (type: string, data: string) => {
         const state = type === "state" && parseJson(data);
         if (isPeople(state)) onState(state);
@@ -48,7 +48,7 @@ export function sourceOf(locks: Locks): Source {
   };
 }
 
-function readStates({ body: { states } }: Answer): People[] | undefined {
+function readStates({ body: { states } }: ServiceResponse): People[] | undefined {
   return Array.isArray(states) && states.every(isPeople) ? states : undefined;
 }
 

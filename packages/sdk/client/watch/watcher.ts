@@ -1,4 +1,4 @@
-import { completeSignal } from "../../core/abort.ts";
+import { polyfillSignal } from "../../core/abort.ts";
 import { sleep } from "../../core/clock.ts";
 import { HoldfastError } from "../../core/errors.ts";
 import type { Locks } from "../../core/index.ts";
@@ -70,7 +70,7 @@ export class Watcher {
   #restart(): void {
     this.#running?.abort();
     this.#running = new AbortController();
-    completeSignal(this.#running.signal);
+    polyfillSignal(this.#running.signal);
     this.#isStreaming = false;
     this.#pauseMs = MIN_PAUSE_MS;
     if (this.#names.length === 0) this.#states.clear();

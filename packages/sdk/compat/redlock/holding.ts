@@ -1,7 +1,7 @@
 import { abortWith, guardSignal } from "../../core/abort.ts";
 import type { Locks } from "../../core/create-locks.ts";
 import { beginWork } from "../../core/lease/begin-work.ts";
-import { keepAlive, leave } from "../../core/lease/held-lease.ts";
+import { keepAlive, releaseAfterWork } from "../../core/lease/held-lease.ts";
 import type { Lease } from "../../core/lease/lease.ts";
 import type { LockSource } from "../shared.ts";
 
@@ -68,7 +68,7 @@ export class Holding {
 
   /** Adds a lease. After `close`, it is released instead. */
   add(client: Client, lease: Lease): void {
-    if (this.#closed) return void leave(lease);
+    if (this.#closed) return void releaseAfterWork(lease);
     this.#leases.set(client, lease);
     lease.signal.addEventListener("abort", () => {
       if (this.#closed || this.expiresAt() > 0) return;
@@ -91,6 +91,6 @@ export class Holding {
   /** Releases all leases. Failures are retried in the background. */
   async discard(): Promise<void> {
     this.close();
-    await Promise.all([...this.#leases.values()].map(leave));
+    await Promise.all([...this.#leases.values()].map(releaseAfterWork));
   }
 }

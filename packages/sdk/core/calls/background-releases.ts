@@ -1,5 +1,5 @@
-import { atMost, type Clock, sleep } from "../clock.ts";
-import { LEAVE_MS, leave } from "../lease/held-lease.ts";
+import { type Clock, raceTimeout, sleep } from "../clock.ts";
+import { RELEASE_WAIT_MS, releaseAfterWork } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
 import { isWorkerd } from "../request-scope.ts";
 
@@ -26,30 +26,34 @@ export class BackgroundReleases {
 
   start(lease: Lease): void {
     // Don't chain releases: in a Worker, this request could end before the earlier release finishes.
-    const forget = () => this.#forget(release);
+    const remove = () => this.#remove(release);
     const { name } = lease;
-    const release: Release = { name, startedAt: this.#clock.now(), ended: leave(lease).then(forget, forget) };
+    const release: Release = {
+      name,
+      startedAt: this.#clock.now(),
+      ended: releaseAfterWork(lease).then(remove, remove),
+    };
     this.#byName.set(name, (this.#byName.get(name) ?? new Set<Release>()).add(release));
   }
 
   /** Runs `call` after any pending releases of these locks. */
   after<T>(names: readonly string[], signal: AbortSignal | undefined, call: () => Promise<T>): Promise<T> {
     const releases = names.flatMap((name) => [...(this.#byName.get(name) ?? [])]);
-    return releases.length === 0 ? call() : this.#awaitEnds(releases, signal).then(call);
+    return releases.length === 0 ? call() : this.#awaitReleases(releases, signal).then(call);
   }
 
-  async #awaitEnds(releases: readonly Release[], signal: AbortSignal | undefined): Promise<void> {
+  async #awaitReleases(releases: readonly Release[], signal: AbortSignal | undefined): Promise<void> {
     const clock = this.#clock;
     if (isWorkerd()) {
-      const isOpen = (release: Release) =>
-        this.#byName.get(release.name)?.has(release) && clock.now() - release.startedAt < LEAVE_MS;
-      while (releases.some(isOpen)) await sleep(clock, POLL_MS, signal);
-    } else await atMost(clock, LEAVE_MS, Promise.all(releases.map(({ ended }) => ended)), signal);
+      const isPending = (release: Release) =>
+        this.#byName.get(release.name)?.has(release) && clock.now() - release.startedAt < RELEASE_WAIT_MS;
+      while (releases.some(isPending)) await sleep(clock, POLL_MS, signal);
+    } else await raceTimeout(clock, RELEASE_WAIT_MS, Promise.all(releases.map(({ ended }) => ended)), signal);
     // A Worker may have dropped a release when its request ended.
-    for (const release of releases) this.#forget(release);
+    for (const release of releases) this.#remove(release);
   }
 
-  #forget(release: Release): void {
+  #remove(release: Release): void {
     const open = this.#byName.get(release.name);
     if (open?.delete(release) && open.size === 0) this.#byName.delete(release.name);
   }

@@ -84,14 +84,14 @@ export class BodyRelay {
     const hasRoom = () => !isFull() || (isUnclaimed() && extraBytes > 0) || stop.aborted;
     const isAbandoned = () => isUnclaimed() && signal?.aborted === true;
     try {
-      for (let unpaced = 0; ; ) {
+      for (let unthrottled = 0; ; ) {
         const { done, value } = await this.#source.read();
         stop.throwIfAborted();
         if (done) return;
         onChunk?.(sizeOf(value));
         if (isFull()) extraBytes -= sizeOf(value) + CHUNK_OVERHEAD_BYTES;
         if (this.#output) this.#pass(value);
-        if ((!this.#output || (isFull() && isUnclaimed())) && ++unpaced % CHUNKS_BETWEEN_PAUSES === 0)
+        if ((!this.#output || (isFull() && isUnclaimed())) && ++unthrottled % CHUNKS_BETWEEN_PAUSES === 0)
           await sleep(systemClock, 0);
         if (!hasRoom()) await this.#until(() => hasRoom() || isAbandoned());
         if (!hasRoom() && isAbandoned()) this.#discard(signal?.reason);

@@ -13,7 +13,7 @@ import {
 } from "../lease/options.ts";
 import { acquire, tryAcquire } from "../queue/acquire.ts";
 import type { ClientContext } from "./context.ts";
-import { parseRelease, runToEnd, runUnder } from "./run-under.ts";
+import { parseRelease, runToCompletion, runUnderLease } from "./run-under-lease.ts";
 
 /**
  * The three methods for acquiring a lock. Arguments are validated before any request is sent. `Wait` stands for
@@ -58,8 +58,8 @@ interface ParsedCall {
 
 export function lockVerbs(context: ClientContext, createTarget: CreateTarget): LockVerbs {
   return {
-    acquire: (given) => acquireLock(context, createTarget, given),
-    tryAcquire: (given) => tryAcquireLock(context, createTarget, given),
+    acquire: (input) => acquireLock(context, createTarget, input),
+    tryAcquire: (input) => tryAcquireLock(context, createTarget, input),
     request: <T>(...args: RequestArguments<RequestOptions, T>) =>
       requestLock(context, createTarget, args, "request(options, fn)"),
   };
@@ -68,18 +68,22 @@ export function lockVerbs(context: ClientContext, createTarget: CreateTarget): L
 export async function acquireLock(
   context: ClientContext,
   createTarget: CreateTarget,
-  given: AcquireOptions | undefined,
+  input: AcquireOptions | undefined,
 ): Promise<Lease> {
-  return await take(context, parseCall(context, createTarget, given, { isRequest: false }), acquire);
+  return await acquireOrNest(context, parseCall(context, createTarget, input, { isRequest: false }), acquire);
 }
 
 export async function tryAcquireLock(
   context: ClientContext,
   createTarget: CreateTarget,
-  given: TryAcquireOptions | undefined,
+  input: TryAcquireOptions | undefined,
 ): Promise<Lease | null> {
-  if (typeof given === "object" && given !== null) checkTryOptions(given);
-  return await take(context, parseCall(context, createTarget, given, { isRequest: false }), tryAcquire);
+  if (typeof input === "object" && input !== null) checkTryOptions(input);
+  return await acquireOrNest(
+    context,
+    parseCall(context, createTarget, input, { isRequest: false }),
+    tryAcquire,
+  );
 }
 
 /** `usage` is the call signature shown in error messages. */
@@ -91,49 +95,49 @@ export async function requestLock<T>(
 ): Promise<T> {
   const fn = args.at(-1);
   if (typeof fn !== "function") throw invalid(`request needs a function as its last argument: ${usage}.`);
-  const given = args.length > 1 ? (args[0] as RequestOptions) : undefined;
-  const call = parseCall(context, createTarget, given, { isRequest: true });
-  const release = parseRelease(context, given?.release);
-  return await runToEnd(context, async () =>
-    runUnder(context, await take(context, call, acquire), release, fn),
+  const input = args.length > 1 ? (args[0] as RequestOptions) : undefined;
+  const call = parseCall(context, createTarget, input, { isRequest: true });
+  const release = parseRelease(context, input?.release);
+  return await runToCompletion(context, async () =>
+    runUnderLease(context, await acquireOrNest(context, call, acquire), release, fn),
   );
 }
 
 function parseCall(
   { defaults }: ClientContext,
   createTarget: CreateTarget,
-  given: (AcquireOptions & { readonly weight?: number }) | undefined,
+  input: (AcquireOptions & { readonly weight?: number }) | undefined,
   { isRequest }: { readonly isRequest: boolean },
 ): ParsedCall {
-  if (given !== undefined) checkObject(given, "option");
-  const { weight, ...rest } = given ?? {};
+  if (input !== undefined) checkObject(input, "option");
+  const { weight, ...rest } = input ?? {};
   const target = createTarget(weight);
-  return { target, options: parseOptions(given && rest, defaults, isRequest, isRequest ? ["release"] : []) };
+  return { target, options: parseOptions(input && rest, defaults, isRequest, isRequest ? ["release"] : []) };
 }
 
 /** `acquire` or `tryAcquire` from `queue/acquire.ts`. */
-export type FromStore<Taken> = (
+export type AcquireFn<Result> = (
   context: ClientContext["current"],
   target: Target,
   options: ParsedOptions,
-) => Promise<Taken>;
+) => Promise<Result>;
 
-function take<Taken>(
+function acquireOrNest<Result>(
   context: ClientContext,
   { target, options }: ParsedCall,
-  fromStore: FromStore<Taken>,
-): Promise<Taken | Lease> {
-  if (options.within === undefined) return takeFromStore(context, target, options, fromStore);
-  return nest(context.current.keeper, options.within, target, options.signal);
+  acquireFn: AcquireFn<Result>,
+): Promise<Result | Lease> {
+  if (options.within === undefined) return acquireFromStore(context, target, options, acquireFn);
+  return nest(context.current.manager, options.within, target, options.signal);
 }
 
-export function takeFromStore<Taken>(
+export function acquireFromStore<Result>(
   context: ClientContext,
   target: Target,
   options: ParsedOptions,
-  fromStore: FromStore<Taken>,
-): Promise<Taken> {
+  acquireFn: AcquireFn<Result>,
+): Promise<Result> {
   return context.closing.run(options, (open) =>
-    context.releases.after([target.name], open.signal, () => fromStore(context.current, target, open)),
+    context.releases.after([target.name], open.signal, () => acquireFn(context.current, target, open)),
   );
 }

@@ -1,32 +1,32 @@
-import { abortedBy, abortWith, completeSignal, onAbort } from "../abort.ts";
+import { abortWith, combineSignals, onAbort, polyfillSignal } from "../abort.ts";
 import { checkSignal } from "../check.ts";
 import type { HoldfastError } from "../errors.ts";
 import { isWorkerd } from "../request-scope.ts";
 
-type WindDown = (until: AbortSignal | undefined) => Promise<void>;
+type Shutdown = (until: AbortSignal | undefined) => Promise<void>;
 
 /** Creates a client's public `close`, which rejects without closing anything if `until` isn't a signal. */
-export function publicClose(windDown: WindDown): (options?: unknown) => Promise<void> {
+export function publicClose(shutdown: Shutdown): (options?: unknown) => Promise<void> {
   // As a listener, `close` can receive any argument. The default value and `bind` hide the parameter, which test
   // runners would mistake for `done` or fixtures.
-  const close = async (options: unknown = {}) => windDown(checkSignal(Object(options).until, "until"));
+  const close = async (options: unknown = {}) => shutdown(checkSignal(Object(options).until, "until"));
   return close.bind(undefined);
 }
 
 /** Closes a lock, `once`, or job client by aborting waiting calls and rejecting new ones. */
 export class Closing {
   readonly #createError: () => HoldfastError;
-  readonly #windDown: WindDown;
+  readonly #shutdown: Shutdown;
   /** Undefined in Workers, which have no shutdown signal and can't share a controller between requests. */
   readonly #controller = isWorkerd() ? undefined : new AbortController();
   /** Aborts when the client is closed. */
-  readonly signal: AbortSignal | undefined = this.#controller && completeSignal(this.#controller.signal);
+  readonly signal: AbortSignal | undefined = this.#controller && polyfillSignal(this.#controller.signal);
   #closed: Promise<void> | undefined;
 
-  /** @param windDown - Ends in-progress work. See `wind-down.ts`. */
-  constructor(createError: () => HoldfastError, windDown: WindDown) {
+  /** @param shutdown - Ends in-progress work. See `shutdown.ts`. */
+  constructor(createError: () => HoldfastError, shutdown: Shutdown) {
     this.#createError = createError;
-    this.#windDown = windDown;
+    this.#shutdown = shutdown;
     // Keeps one listener on the signal, instead of adding and removing it for each call.
     onAbort(this.signal, () => {});
   }
@@ -45,17 +45,17 @@ export class Closing {
     const { signal } = options;
     if (!this.signal || signal === this.signal) return call(options);
     if (!signal) return call({ ...options, signal: this.signal });
-    const either = abortedBy(signal, this.signal);
+    const combined = combineSignals(signal, this.signal);
     try {
-      return await call({ ...options, signal: either.signal });
+      return await call({ ...options, signal: combined.signal });
     } finally {
-      either.stop();
+      combined.stop();
     }
   }
 
   readonly close: (options?: unknown) => Promise<void> = publicClose((until) => {
     if (this.#controller) abortWith(this.#controller, this.#createError());
-    this.#closed ??= this.#windDown(until);
+    this.#closed ??= this.#shutdown(until);
     return this.#closed;
   });
 }

@@ -8,7 +8,7 @@ import type { LockCommands } from "../commands/lock-commands.ts";
 import { randomToken } from "../commands/target.ts";
 import { invalid } from "../errors.ts";
 import { type Emit, type EventListener, emitter } from "../events.ts";
-import { LeaseKeeper } from "../lease/keeper.ts";
+import { LeaseManager } from "../lease/manager.ts";
 import { type DefaultOptions, type ParsedDefaults, parseDefaults } from "../lease/options.ts";
 import type { WaitContext } from "../queue/context.ts";
 import { WakeUps } from "../queue/wake-ups.ts";
@@ -19,7 +19,7 @@ import type { Store, Subscribe } from "../store/store.ts";
 import { chooseStore, STORE_OPTION, type StoreOption } from "../store/store-option.ts";
 import { BackgroundReleases } from "./background-releases.ts";
 import { Closing } from "./closing.ts";
-import { windDown } from "./wind-down.ts";
+import { shutdown } from "./shutdown.ts";
 
 /** Options for a lock client, whether it uses a store or a custom connection. */
 export interface ClientOptions {
@@ -69,35 +69,41 @@ export function createContext<Commands extends LeaseCommands>(
   connection: Connection<Commands>,
   { onEvent, waitUntil, clock = connection.defaultClock ?? systemClock, ...options }: ClientOptions,
 ): ClientContext<Commands> {
-  const { maker = "createLocksOver", commands: given, subscribe, owner, onHandOver } = connection;
+  const {
+    maker: apiName = "createLocksOver",
+    commands: commandsOrFactory,
+    subscribe,
+    owner,
+    onHandOver,
+  } = connection;
   checkClock(clock);
   for (const [name, fn] of Object.entries({ onEvent, waitUntil }))
     if (fn !== undefined && typeof fn !== "function") throw invalid(`${name} must be a function.`);
   const emit = emitter(onEvent);
-  const commands = typeof given === "function" ? given(emit) : given;
-  const background = createBackground(maker, waitUntil);
+  const commands = typeof commandsOrFactory === "function" ? commandsOrFactory(emit) : commandsOrFactory;
+  const background = createBackground(apiName, waitUntil);
   // Shared work runs in the async context where the client was created. Workers need one context per request.
   const ownContext = isWorkerd() ? undefined : captureContext();
   const current = perRequest((): WaitContext<Commands> => {
-    warnWithoutWaitUntil(maker, waitUntil);
+    warnWithoutWaitUntil(apiName, waitUntil);
     const shared = ownContext ?? captureContext();
-    const keeper = new LeaseKeeper(clock, emit, commands, background, shared);
+    const manager = new LeaseManager(clock, emit, commands, background, shared);
     const channel = wakeUpChannel(randomToken(clock));
-    keeper.onHandOver = onHandOver;
+    manager.onHandOver = onHandOver;
     return {
       clock,
       emit,
       commands,
-      keeper,
+      manager,
       awaited: new Set(),
-      wakeUps: new WakeUps(clock, subscribe, channel, { isHolding: () => keeper.leases.size > 0, shared }),
+      wakeUps: new WakeUps(clock, subscribe, channel, { isHolding: () => manager.leases.size > 0, shared }),
       channel: subscribe && channel,
       owner,
     };
   });
   const closing = new Closing(
     () => invalid("this lock client is closed. Create a new one."),
-    async (until) => windDown(current().keeper, until),
+    async (until) => shutdown(current().manager, until),
   );
   return {
     clock,
@@ -118,17 +124,17 @@ export function createContext<Commands extends LeaseCommands>(
 
 /** `maker` is the name of the public function that was called. */
 export function connectToStore<Commands extends LeaseCommands>(
-  maker: string,
+  apiName: string,
   options: LocksOptions,
-  commandsOf: (store: Store, namespace: string, emit: Emit) => Commands,
+  createCommands: (store: Store, namespace: string, emit: Emit) => Commands,
 ): Connection<Commands> {
-  const store = chooseStore(maker, options);
-  checkKnown(options, [...STORE_OPTION, "namespace", ...CLIENT_OPTIONS], `${maker} option`);
-  const namespace = chooseNamespace(maker, store, options.namespace);
+  const store = chooseStore(apiName, options);
+  checkKnown(options, [...STORE_OPTION, "namespace", ...CLIENT_OPTIONS], `${apiName} option`);
+  const namespace = chooseNamespace(apiName, store, options.namespace);
   return {
-    maker,
+    maker: apiName,
     defaultClock: defaultClock(store),
-    commands: (emit) => namespace.bind((name) => commandsOf(store, name, emit)),
+    commands: (emit) => namespace.bind((name) => createCommands(store, name, emit)),
     subscribe:
       store.subscribe && ((...args) => (subscribeTo(store, namespace.current()) as Subscribe)(...args)),
   };

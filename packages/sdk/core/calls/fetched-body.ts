@@ -1,5 +1,5 @@
 import { onAbort } from "../abort.ts";
-import { atMost, systemClock } from "../clock.ts";
+import { raceTimeout, systemClock } from "../clock.ts";
 import { isWorkerd } from "../request-scope.ts";
 
 // `fetch` decompresses a body but keeps its Content-Encoding and Content-Length, so a copy of the response would be
@@ -80,7 +80,7 @@ async function isDecoded(
 ): Promise<boolean> {
   const isEventStream = /^text\/event-stream/i.test(response.headers.get("content-type") ?? "");
   const first = reader.read();
-  const start = (await (isEventStream ? atMost(systemClock, FIRST_EVENT_MS, first, undefined) : first))
+  const start = (await (isEventStream ? raceTimeout(systemClock, FIRST_EVENT_MS, first, undefined) : first))
     ?.value;
   const signature = SIGNATURES.get(encodingsOf(response).at(-1) ?? "");
   // For an empty body or an idle event stream, assume it was decoded.

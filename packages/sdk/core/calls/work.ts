@@ -5,7 +5,7 @@ import type { HeldLease } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
 import { type ParsedOptions, parseOptions, type TryAcquireOptions } from "../lease/options.ts";
 import { tryAcquire } from "../queue/acquire.ts";
-import { type FromStore, takeFromStore } from "./calls.ts";
+import { type AcquireFn, acquireFromStore } from "./calls.ts";
 import type { ClientContext } from "./context.ts";
 
 // Acquires and releases mutexes with commands that piggyback extra work (see `commands/work.ts`). Used by `update` and
@@ -14,7 +14,7 @@ import type { ClientContext } from "./context.ts";
 export type AcquireWork<T> = (...acquire: AcquireArguments) => Promise<AcquiredWith<T>>;
 export type ReleaseWork<T> = (...release: ReleaseArguments) => Promise<ReleasedWith<T>>;
 
-export interface TakenWith<T> {
+export interface LeaseWithWork<T> {
   /** `null` if the work got its result without the lock, or a non-waiting call found the lock busy. */
   readonly lease: HeldLease | null;
   /** The work's result from the last request. */
@@ -31,14 +31,14 @@ class SkippedError extends HoldfastError {
   }
 }
 
-/** Acquires a mutex using `take`. Every request carries the work, since any of them could be granted. */
-export async function takeWith<T>(
+/** Acquires a mutex using `acquireFn`. Every request carries the work, since any of them could be granted. */
+export async function acquireWith<T>(
   context: ClientContext,
   name: string,
   options: ParsedOptions,
-  take: FromStore<HeldLease | null>,
+  acquireFn: AcquireFn<HeldLease | null>,
   send: AcquireWork<T>,
-): Promise<TakenWith<T>> {
+): Promise<LeaseWithWork<T>> {
   let work: T | undefined;
   const sendAcquire: ParsedOptions["sendAcquire"] = async (...acquire) => {
     const reply = await send(...acquire);
@@ -47,7 +47,7 @@ export async function takeWith<T>(
     return reply.lock;
   };
   try {
-    const lease = await takeFromStore(context, mutex(name), { ...options, sendAcquire }, take);
+    const lease = await acquireFromStore(context, mutex(name), { ...options, sendAcquire }, acquireFn);
     return { lease, work: work as T };
   } catch (error) {
     if (!(error instanceof SkippedError)) throw error;
@@ -56,7 +56,7 @@ export async function takeWith<T>(
 }
 
 /**
- * Releases a lease from `takeWith` with a request that carries work. The request is sent even if the lease is lost, so
+ * Releases a lease from `acquireWith` with a request that carries work. The request is sent even if the lease is lost, so
  * the store decides the outcome. If the request fails, the lease is unaffected.
  *
  * @throws HoldfastError `invalid-argument` if the lease was already released.
@@ -80,28 +80,28 @@ interface Client {
 }
 
 /** Lets code that has only the public client send work through it. */
-export function allowWork({ close }: Client, context: ClientContext): void {
+export function registerWorkContext({ close }: Client, context: ClientContext): void {
   contexts.set(close, context);
 }
 
 /** False for lock service clients, quorums, and clients from another copy of this package. */
-export function carriesWork(locks: Partial<Client>): boolean {
+export function supportsWork(locks: Partial<Client>): boolean {
   return locks.close !== undefined && contexts.has(locks.close);
 }
 
-/** Like `locks.tryAcquire`, but carries work. Check `carriesWork` first. */
+/** Like `locks.tryAcquire`, but carries work. Check `supportsWork` first. */
 export function tryAcquireWith<T>(
   { close }: Client,
   name: string,
-  given: TryAcquireOptions,
+  options: TryAcquireOptions,
   send: AcquireWork<T>,
   mayCancel?: Promise<boolean>,
-): Promise<TakenWith<T>> {
+): Promise<LeaseWithWork<T>> {
   const context = contexts.get(close) as ClientContext;
-  return takeWith(
+  return acquireWith(
     context,
     name,
-    { ...parseOptions(given, context.defaults, false), mayCancel },
+    { ...parseOptions(options, context.defaults, false), mayCancel },
     tryAcquire,
     send,
   );

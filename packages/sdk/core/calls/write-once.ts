@@ -7,7 +7,7 @@ import { type ReleaseWork, releaseWith } from "./work.ts";
 // The client side of `lib/write-once.lua`, shared by `update` and `transaction`.
 
 /** Message parts for `unknown-outcome` errors. */
-export interface Doubts {
+export interface UnknownOutcomeText {
   /** What may have happened, and what to do. */
   readonly outcome: string;
   /** The cause to report if the database stopped the script after it began writing. */
@@ -25,13 +25,13 @@ const LEASE_ENDED = "the write was retried, but the lease had already ended.";
 export async function writeOnce<T extends { readonly status: string }>(
   { reportsRetries }: WritingCommands,
   lease: HeldLease,
-  doubts: Doubts,
+  messages: UnknownOutcomeText,
   send: ReleaseWork<T>,
 ): Promise<T> {
   lease.checkHeld();
   const { name, names, fence, leaseState: state } = lease;
   if (state.isGivenUp) throw lease.signal.reason;
-  const unknownOutcome = (cause: unknown) => withLock(describeDoubt(doubts, cause), names);
+  const unknownOutcome = (cause: unknown) => withLock(unknownOutcomeError(messages, cause), names);
   /** If true, an earlier request may have applied the writes. */
   let wasRetried = false;
   const onRetry = () => {
@@ -49,14 +49,14 @@ export async function writeOnce<T extends { readonly status: string }>(
       }),
     );
   } catch (error) {
-    const wasTurnedAway = cannotBeSent(error) || (reportsRetries && isPlainRefusal(error));
+    const wasRejected = cannotBeSent(error) || (reportsRetries && isRejectedBeforeWrite(error));
     // The error only describes the last request. But if even the retry was too large, the request itself was too large
     // every time.
-    const mayHaveRun = !isTooLarge(error) && (wasRetried || !wasTurnedAway);
+    const mayHaveRun = !isTooLarge(error) && (wasRetried || !wasRejected);
     throw mayHaveRun ? unknownOutcome(error) : error;
   }
   const { status } = reply;
-  if (status === "uncertain") throw unknownOutcome(doubts.stopped);
+  if (status === "uncertain") throw unknownOutcome(messages.stopped);
   if (status !== "lost") return reply;
   // A missing receipt proves nothing: a stopped script leaves none, and the database can lose one.
   if (wasRetried) throw unknownOutcome(LEASE_ENDED);
@@ -76,12 +76,12 @@ function cannotBeSent(error: unknown): boolean {
  * Whether the database rejected the request before any write. Unknown commands don't qualify, because they can fail
  * mid-script.
  */
-function isPlainRefusal(error: unknown): boolean {
+function isRejectedBeforeWrite(error: unknown): boolean {
   if (error instanceof UnacknowledgedError) return false;
   return hasCode(error, "unauthorized") || (hasCode(error, "refused") && error.reason !== undefined);
 }
 
-function describeDoubt({ outcome }: Doubts, cause: unknown): HoldfastError {
+function unknownOutcomeError({ outcome }: UnknownOutcomeText, cause: unknown): HoldfastError {
   if (typeof cause === "string") return new HoldfastError("unknown-outcome", `${outcome} Cause: ${cause}`);
   const why = cause instanceof HoldfastError ? cause.message : requestFailed(cause);
   return new HoldfastError("unknown-outcome", `${outcome} Cause: ${why}`, { cause });

@@ -17,7 +17,7 @@ const MAX_COMMANDS = 1000;
 /** Lua passes command arguments on its stack, which is small on some servers. */
 const MAX_WORDS = 1000;
 /** ioredis spreads a request into a single function call, and V8 allows about 100,000 arguments. */
-const MAX_ARGUMENTS_IN_ALL = 20_000;
+const MAX_TOTAL_ARGUMENTS = 20_000;
 
 /** @throws HoldfastError `invalid-argument` unless a transaction can run these commands. */
 export function parseBatch(kind: BatchKind, commands: unknown): Batch {
@@ -28,9 +28,9 @@ export function parseBatch(kind: BatchKind, commands: unknown): Batch {
   if (commands.length > MAX_COMMANDS)
     throw invalid(`a transaction allows at most ${MAX_COMMANDS} ${kind}s; this one has ${commands.length}.`);
   const count = commands.reduce((sum, command) => sum + command.length - 1, 0);
-  if (count > MAX_ARGUMENTS_IN_ALL)
+  if (count > MAX_TOTAL_ARGUMENTS)
     throw invalid(
-      `a transaction's ${kind}s can have at most ${MAX_ARGUMENTS_IN_ALL} arguments in total; these have ${count}.`,
+      `a transaction's ${kind}s can have at most ${MAX_TOTAL_ARGUMENTS} arguments in total; these have ${count}.`,
     );
   const batch = { names: [] as string[], keys: [] as string[], args: [] as string[] };
   for (const [i, command] of commands.entries()) {
@@ -44,46 +44,46 @@ export function parseBatch(kind: BatchKind, commands: unknown): Batch {
 }
 
 /** `which` identifies the command in errors. Errors omit arguments, which may be confidential. */
-function parseCommand(kind: BatchKind, which: string, [given, ...args]: readonly unknown[]) {
-  if (typeof given !== "string" || !/^[\w.]{1,32}$/.test(given))
-    throw invalid(`${which} must start with a command name, with each argument as a separate element.`);
-  const name = given.toUpperCase();
+function parseCommand(kind: BatchKind, label: string, [rawName, ...args]: readonly unknown[]) {
+  if (typeof rawName !== "string" || !/^[\w.]{1,32}$/.test(rawName))
+    throw invalid(`${label} must start with a command name, with each argument as a separate element.`);
+  const name = rawName.toUpperCase();
   const rule = commandRules().get(name);
   if (!rule)
     throw invalid(
-      `${which} is ${name}, which isn't supported. Transactions run only nonblocking Redis data type commands with ` +
+      `${label} is ${name}, which isn't supported. Transactions run only nonblocking Redis data type commands with ` +
         "explicit keys, and don't need MULTI, EXEC, or WATCH.",
     );
   if (kind === "read" && !rule.isRead)
     throw invalid(
-      `${which} is ${name}, a write command. Reads may be retried, so return writes from your callback instead.`,
+      `${label} is ${name}, a write command. Reads may be retried, so return writes from your callback instead.`,
     );
-  const named = `${which} (${name})`;
+  const named = `${label} (${name})`;
   const words = [name, ...args.map((arg, i) => toWord(arg, i + 1, named))];
   checkLength(named, words, rule.arity);
   checkSyntax(named, words);
   return { words, isKey: rule.isKey };
 }
 
-function checkLength(which: string, [, ...args]: readonly string[], arity: number): void {
+function checkLength(label: string, [, ...args]: readonly string[], arity: number): void {
   const needed = Math.abs(arity) - 1;
   if (args.length < needed || (arity > 0 && args.length > needed))
     throw invalid(
-      `${which} has ${args.length} arguments, but needs ${needed}${arity < 0 ? " or more" : ""}.`,
+      `${label} has ${args.length} arguments, but needs ${needed}${arity < 0 ? " or more" : ""}.`,
     );
   if (args.length >= MAX_WORDS)
-    throw invalid(`${which} has more than ${MAX_WORDS - 1} arguments; split it into multiple commands.`);
+    throw invalid(`${label} has more than ${MAX_WORDS - 1} arguments; split it into multiple commands.`);
 }
 
-function toWord(arg: unknown, at: number, which: string): string {
+function toWord(arg: unknown, at: number, label: string): string {
   if (typeof arg === "number" && Number.isFinite(arg)) return String(arg);
   if (typeof arg !== "string") {
     const found = arg === null || typeof arg === "number" ? String(arg) : `of type ${typeof arg}`;
     throw invalid(
-      `argument ${at} of ${which} is ${found}. Pass a finite number or a string (use String or JSON.stringify).`,
+      `argument ${at} of ${label} is ${found}. Pass a finite number or a string (use String or JSON.stringify).`,
     );
   }
   if (/\p{Cs}/u.test(arg))
-    throw invalid(`argument ${at} of ${which} has a lone surrogate, which Redis cannot store.`);
+    throw invalid(`argument ${at} of ${label} has a lone surrogate, which Redis cannot store.`);
   return arg;
 }

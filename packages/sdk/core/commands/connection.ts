@@ -38,9 +38,9 @@ export interface Connection<Commands extends LeaseCommands = LockCommands> {
   readonly staysOpen?: true | undefined;
 }
 
-export function checkStore(maker: string, store: Store): void {
+export function checkStore(apiName: string, store: Store): void {
   if (typeof store?.run !== "function")
-    throw wrongClient(`${maker} needs a store: { store: restStore({ url, token }) }`, store);
+    throw wrongClient(`${apiName} needs a store: { store: restStore({ url, token }) }`, store);
 }
 
 /** Returns a `subscribe` function scoped to a namespace. */

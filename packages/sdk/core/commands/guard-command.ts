@@ -1,7 +1,7 @@
 import { HoldfastError } from "../errors.ts";
 import type { RunOptions, Store } from "../store/store.ts";
 import { isIntact, NOT_TEXT } from "./intact.ts";
-import { decodeWhole, garbage, list, text } from "./replies.ts";
+import { decodeInteger, list, malformedReplyError, text } from "./replies.ts";
 import { guardScript } from "./scripts.generated.ts";
 
 export type GuardAction =
@@ -44,11 +44,12 @@ export function guardCommand(store: Store): GuardCommand {
     const reply = await store.run(guardScript, [key, fenceKey], args, options);
     const isRead = action.type === "get";
     // A read returns a token only if it was rejected.
-    if (!Array.isArray(reply)) return { fence: decodeWhole(reply, isRead ? fence + 1 : fence), value: null };
+    if (!Array.isArray(reply))
+      return { fence: decodeInteger(reply, isRead ? fence + 1 : fence), value: null };
     const [status, found = null, measure] = list(reply);
     if (status === "kind")
       throw new HoldfastError("kind-mismatch", `${JSON.stringify(fenceKey)} is in use by something else.`);
-    if (!isRead || status !== "found") throw garbage();
+    if (!isRead || status !== "found") throw malformedReplyError();
     if (!isIntact(found, measure))
       throw new HoldfastError(
         "kind-mismatch",

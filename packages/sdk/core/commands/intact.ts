@@ -1,5 +1,5 @@
 import type { Reply } from "../store/store.ts";
-import { decodeWhole, list } from "./replies.ts";
+import { decodeInteger, list } from "./replies.ts";
 
 /** Error message suffix for a value that was altered in transit. */
 export const NOT_TEXT =
@@ -10,8 +10,8 @@ export function isIntact(reply: Reply | undefined, measure: Reply | undefined): 
   const [bytes, replacements] = list(measure);
   const received = joinStrings(reply);
   return (
-    new TextEncoder().encode(received).length === decodeWhole(bytes) &&
-    received.split("\uFFFD").length - 1 === decodeWhole(replacements)
+    new TextEncoder().encode(received).length === decodeInteger(bytes) &&
+    received.split("\uFFFD").length - 1 === decodeInteger(replacements)
   );
 }
 

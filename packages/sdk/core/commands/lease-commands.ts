@@ -52,9 +52,9 @@ export interface Leftover {
   readonly asked?: { readonly target: Target; readonly terms: AttemptTerms };
 }
 
-export interface LeaseCommandsOfStore extends LeaseCommands {
+export interface StoreLeaseCommands extends LeaseCommands {
   /** Cancels many attempts in one request. */
-  readonly cancelAll?: (leftovers: readonly Leftover[], options: RunOptions) => Promise<void>;
+  readonly cancelAll?: (orphans: readonly Leftover[], options: RunOptions) => Promise<void>;
   /** Whether waiters must confirm every reservation, even one that covers the full TTL. Off by default. */
   readonly confirmsEveryGrant?: boolean;
   /** Commands for `update`, if the store supports values. */

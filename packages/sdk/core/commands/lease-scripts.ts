@@ -3,11 +3,11 @@ import { cancellationKeys } from "../names.ts";
 import type { Store } from "../store/store.ts";
 import { encodeAcquire } from "./acquire-arguments.ts";
 import { isCommandStore } from "./command-store.ts";
-import type { LeaseCommandsOfStore } from "./lease-commands.ts";
+import type { StoreLeaseCommands } from "./lease-commands.ts";
 import { type AcquireReply, decodeAcquire, decodeNumbers } from "./replies.ts";
 import { scriptCaller } from "./script-caller.ts";
 import { acquireScript, cancelScript, extendScript, releaseScript } from "./scripts.generated.ts";
-import { createSlotLookup, forSeveral, hasOneSlot, MAX_CHANGED_NAMES, perSlot } from "./slots.ts";
+import { createSlotLookup, hasOneSlot, MAX_CHANGED_NAMES, perSlot, withFirstOnSend } from "./slots.ts";
 import { type AttemptTerms, type Claim, encodeQueueEntry, mutex, type Target, UNQUEUED } from "./target.ts";
 import { valueCommands } from "./value-commands.ts";
 import { workScripts } from "./work.ts";
@@ -21,7 +21,7 @@ function hasExpiredLeasesLeft(reply: AcquireReply): boolean {
 }
 
 /** Implements the lease commands with scripts. */
-export function leaseCommands(store: Store, namespace: string, emit: Emit): LeaseCommandsOfStore {
+export function leaseCommands(store: Store, namespace: string, emit: Emit): StoreLeaseCommands {
   if (isCommandStore(store)) return store.lockCommands(store, namespace, emit);
   const run = scriptCaller(store, namespace, emit);
   const values = valueCommands(store, namespace, workScripts(store, namespace, emit, run));
@@ -29,11 +29,7 @@ export function leaseCommands(store: Store, namespace: string, emit: Emit): Leas
 }
 
 /** Like `leaseCommands`, but lets bundlers drop the `update` commands. */
-export function leaseCommandsWithoutValues(
-  store: Store,
-  namespace: string,
-  emit: Emit,
-): LeaseCommandsOfStore {
+export function leaseCommandsWithoutValues(store: Store, namespace: string, emit: Emit): StoreLeaseCommands {
   if (isCommandStore(store)) return store.lockCommands(store, namespace, emit);
   return leaseScripts(store, namespace, scriptCaller(store, namespace, emit));
 }
@@ -42,13 +38,13 @@ function leaseScripts(
   store: Store,
   namespace: string,
   run: ReturnType<typeof scriptCaller>,
-): LeaseCommandsOfStore {
+): StoreLeaseCommands {
   const slotOf = createSlotLookup(store, namespace);
   // In a cluster, PUBLISH only counts one node's subscribers.
   const encodeEntry = (target: Target, claim: Claim, terms: AttemptTerms) =>
     encodeQueueEntry(namespace, target, claim, terms, hasOneSlot(store));
 
-  const ofEach = <Row extends { readonly name: string }>(
+  const sendPerSlot = <Row extends { readonly name: string }>(
     rows: readonly Row[],
     request: (names: string[], group: readonly [Row, ...Row[]]) => Promise<number[]>,
   ) => {
@@ -64,8 +60,8 @@ function leaseScripts(
     );
   };
 
-  const cancelAll: LeaseCommandsOfStore["cancelAll"] = async (leftovers, options) => {
-    await ofEach(leftovers, async (names, group) => {
+  const cancelAll: StoreLeaseCommands["cancelAll"] = async (orphans, options) => {
+    await sendPerSlot(orphans, async (names, group) => {
       const args = group.flatMap(({ claim, asked }) =>
         asked
           ? [asked.target.kind, asked.target.capacity, encodeEntry(asked.target, claim, asked.terms)]
@@ -89,25 +85,25 @@ function leaseScripts(
       }
     },
     async extend(leases, options) {
-      const several = forSeveral(options);
-      return ofEach(leases, async (names, group) => {
+      const multiOptions = withFirstOnSend(options);
+      return sendPerSlot(leases, async (names, group) => {
         const args = group.flatMap((lease) => [lease.attempt, lease.owner, lease.ttlMs]);
         if (group.some(({ minFence }) => minFence)) args.push(...group.map(({ minFence }) => minFence ?? 0));
         const all = group.length === leases.length;
-        const reply = await run(extendScript, "extend", names, args, all ? options : several);
+        const reply = await run(extendScript, "extend", names, args, all ? options : multiOptions);
         return decodeNumbers(reply, names.length, -1);
       });
     },
     async release(leases, { attempt, owner }, options) {
-      const released = await ofEach(leases, async (names, group) => {
+      const released = await sendPerSlot(leases, async (names, group) => {
         const args = [attempt, owner, ...group.map((lease) => lease.fence)];
         return decodeNumbers(await run(releaseScript, "release", names, args, options), names.length);
       });
       return released.every((one) => one === 1);
     },
     takeBack(targets, claim, terms, options) {
-      const leftovers = targets.map((target) => ({ name: target.name, claim, asked: { target, terms } }));
-      return cancelAll(leftovers, options);
+      const orphans = targets.map((target) => ({ name: target.name, claim, asked: { target, terms } }));
+      return cancelAll(orphans, options);
     },
     cancelAll,
   };

@@ -6,12 +6,12 @@ import { checkStore } from "./connection.ts";
 import { scanKeys } from "./list-keys.ts";
 import type { ListedLock } from "./records.ts";
 import {
+  decodeInteger,
   decodeLockKind,
   decodeMetadata,
   decodeMode,
   decodeOptionalTime,
   decodeRows,
-  decodeWhole,
   list,
   text,
 } from "./replies.ts";
@@ -115,14 +115,14 @@ export async function listNamedLocks(
 const COLUMNS = {
   key: text,
   kind: decodeLockKind,
-  capacity: decodeWhole,
-  used: decodeWhole,
-  holders: decodeWhole,
-  waiting: decodeWhole,
-  lastFence: decodeWhole,
+  capacity: decodeInteger,
+  used: decodeInteger,
+  holders: decodeInteger,
+  waiting: decodeInteger,
+  lastFence: decodeInteger,
   hash: text,
-  expiry: decodeWhole,
-  fence: decodeWhole,
+  expiry: decodeInteger,
+  fence: decodeInteger,
   mode: text,
   metadata: text,
   renewedAt: decodeOptionalTime,
@@ -130,7 +130,7 @@ const COLUMNS = {
 
 function decodePage(namespace: string, reply: Reply): { cursor: string; locks: ListedLock[] } {
   const [cursor, now, lines] = list(reply);
-  const serverNow = decodeWhole(now);
+  const serverNow = decodeInteger(now);
   const locks = decodeRows(COLUMNS, lines).flatMap(
     ({ key, kind, hash, expiry, fence, mode, metadata, renewedAt, ...lock }) => {
       if (kind === "unused") return [];

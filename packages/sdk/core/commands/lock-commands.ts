@@ -1,6 +1,6 @@
 import type { RunOptions } from "../store/store.ts";
 import type { LeaseMode } from "../values.ts";
-import type { LeaseCommands, LeaseCommandsOfStore } from "./lease-commands.ts";
+import type { LeaseCommands, StoreLeaseCommands } from "./lease-commands.ts";
 import type { AcquireAllReply, ConvertReply, InspectReply } from "./replies.ts";
 import type { AttemptTerms, Claim, Target } from "./target.ts";
 import type { TransactionCommands } from "./transaction-commands.ts";
@@ -54,15 +54,15 @@ export interface LockCommands extends LeaseCommands {
   ): Promise<ConvertReply>;
   /** Changes a lock's capacity. `attempt` identifies this call. */
   resize(target: Target, attempt: string, options: RunOptions): Promise<void>;
-  /** Returns a lock's state. `most` limits the holders and waiters listed. */
-  inspect(name: string, most: number, options: RunOptions): Promise<InspectReply>;
+  /** Returns a lock's state. `limit` limits the holders and waiters listed. */
+  inspect(name: string, limit: number, options: RunOptions): Promise<InspectReply>;
   /**
    * Inspects locks in bulk, returning `undefined` for names that aren't locks. If omitted, each lock is inspected
    * separately.
    */
   inspectAll?(
     names: readonly string[],
-    most: number,
+    limit: number,
     options: RunOptions,
   ): Promise<(InspectReply | undefined)[]>;
   /**
@@ -71,12 +71,12 @@ export interface LockCommands extends LeaseCommands {
    */
   forceRelease(name: string, attempt: string, options: RunOptions, holder?: string): Promise<boolean>;
   /** Returns the latch's remaining count. */
-  latch(name: string, ask: LatchAsk, options: RunOptions): Promise<number>;
+  latch(name: string, request: LatchAsk, options: RunOptions): Promise<number>;
   /** Returns a page of names, some of which may not be locks. */
   list(query: NameQuery, options: RunOptions): Promise<NamePage>;
 }
 
-export type StoreCommands = LeaseCommandsOfStore &
+export type StoreCommands = StoreLeaseCommands &
   Required<LockCommands> & {
     /** Commands for `transaction`, if the store is a single Redis database. */
     readonly transactions?: TransactionCommands;

@@ -11,7 +11,7 @@ import {
   decodeConvert,
   decodeFlag,
   decodeInspect,
-  decodeWhole,
+  decodeInteger,
   type InspectReply,
   list,
 } from "./replies.ts";
@@ -24,7 +24,7 @@ import {
   latchScript,
   resizeScript,
 } from "./scripts.generated.ts";
-import { failedAcrossSlots, perSlot } from "./slots.ts";
+import { detectCrossSlot, perSlot } from "./slots.ts";
 import { encodeQueueEntry, mutex } from "./target.ts";
 import { transactionCommands } from "./transaction-commands.ts";
 import { workScripts } from "./work.ts";
@@ -34,8 +34,8 @@ export function lockCommands(store: Store, namespace: string, emit: Emit): Store
   if (isCommandStore(store)) return store.lockCommands(store, namespace, emit);
   const run = scriptCaller(store, namespace, emit);
   const lease = leaseCommands(store, namespace, emit);
-  const inspect: LockCommands["inspect"] = async (name, most, options) =>
-    decodeInspect(await run(inspectScript, "inspect", [name], [most], options));
+  const inspect: LockCommands["inspect"] = async (name, limit, options) =>
+    decodeInspect(await run(inspectScript, "inspect", [name], [limit], options));
   return {
     ...lease,
     transactions: transactionCommands(store, namespace, run, workScripts(store, namespace, emit, run)),
@@ -48,7 +48,7 @@ export function lockCommands(store: Store, namespace: string, emit: Emit): Store
         const reply = await run(acquireAllScript, "acquire", names, args, options, keys);
         return decodeAcquireAll(reply, names.length);
       } catch (error) {
-        if (failedAcrossSlots(store, error)) return apart;
+        if (detectCrossSlot(store, error)) return apart;
         throw error;
       }
     },
@@ -57,15 +57,15 @@ export function lockCommands(store: Store, namespace: string, emit: Emit): Store
         await run(convertScript, "extend", [name], [attempt, owner, fence, mode, weight], options),
       ),
     resize: async ({ name, kind, capacity }, attempt, options) => {
-      decodeWhole(await run(resizeScript, "extend", [name], [kind, capacity, attempt], options), 1);
+      decodeInteger(await run(resizeScript, "extend", [name], [kind, capacity, attempt], options), 1);
     },
     inspect,
-    inspectAll: (names, most, options) =>
+    inspectAll: (names, limit, options) =>
       perSlot(store, names, lease.slotOf, async (some) => {
         const [first, ...others] = some;
-        if (others.length === 0) return [await inspect(first, most, options).catch(noLock)];
-        const replies = list(await run(inspectScript, "inspect", some, [most], options));
-        return some.map((name, i) => inspected(name, replies[i]));
+        if (others.length === 0) return [await inspect(first, limit, options).catch(ignoreUnreadable)];
+        const replies = list(await run(inspectScript, "inspect", some, [limit], options));
+        return some.map((name, i) => decodeInspected(name, replies[i]));
       }),
     async forceRelease(name, attempt, options, holder) {
       const args = holder === undefined ? [attempt] : [attempt, holder];
@@ -73,22 +73,22 @@ export function lockCommands(store: Store, namespace: string, emit: Emit): Store
     },
     async latch(name, { count, keepMs, attempt, n }, options) {
       const args = [count, keepMs, attempt, n, storedChannel(namespace, latchChannel(name))];
-      return decodeWhole(await run(latchScript, "latch", [name], args, options), 0, count);
+      return decodeInteger(await run(latchScript, "latch", [name], args, options), 0, count);
     },
     list: (query, options) => listNames(store, namespace, query, options),
   };
 }
 
-function inspected(name: string, reply: Reply = null): InspectReply | undefined {
+function decodeInspected(name: string, reply: Reply = null): InspectReply | undefined {
   try {
     checkReadable(name, list(reply));
     return decodeInspect(reply);
   } catch (error) {
-    return noLock(error);
+    return ignoreUnreadable(error);
   }
 }
 
 /** Ignores errors from unrelated keys or a newer version's records, so they don't fail the whole listing. */
-export function noLock(error: unknown): undefined {
+export function ignoreUnreadable(error: unknown): undefined {
   if (!isUnreadable(error)) throw error;
 }

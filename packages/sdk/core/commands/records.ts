@@ -83,15 +83,15 @@ export function readRecord(
     .filter(({ attempt, expiry }) => attempt !== "-" && Number(expiry) > serverNow)
     .sort((a, b) => Number(a.expiry) - Number(b.expiry));
   const [first] = live;
-  const isWaitedFor = head !== "-";
+  const hasWaiter = head !== "-";
   return {
     name: parseName(namespace, key),
     kind,
     capacity: Number(capacity),
     used: held.hashed + live.reduce((sum, { weight }) => sum + Number(weight), 0),
     holders: held.hashed + live.length,
-    waiting: Number(waiting) + Number(isWaitedFor),
-    waitingSince: isWaitedFor ? Math.floor(Number(head) / 1000) : undefined,
+    waiting: Number(waiting) + Number(hasWaiter),
+    waitingSince: hasWaiter ? Math.floor(Number(head) / 1000) : undefined,
     lastFence: Number(fence),
     holder: first && {
       attempt: first.attempt,

@@ -109,22 +109,22 @@ export interface InspectReply {
 export function decodeAcquire(reply: Reply): AcquireReply {
   const { length, 0: status, 1: a, 2: b, 3: c, 4: d } = list(reply);
   if (status === "ended") return { status };
-  if (length !== 5) throw garbage();
+  if (length !== 5) throw malformedReplyError();
   if (status === "granted")
     return {
       status,
       fence: fence(a),
       remainingMs: duration(b),
       owner: text(c),
-      serverNow: decodeWhole(d),
+      serverNow: decodeInteger(d),
     };
-  if (status !== "held" && status !== "full" && status !== "queued") throw garbage();
+  if (status !== "held" && status !== "full" && status !== "queued") throw malformedReplyError();
   return {
     status,
-    freeInMs: decodeWhole(a),
-    heldForMs: decodeWhole(b),
-    place: decodeWhole(c),
-    serverNow: decodeWhole(d),
+    freeInMs: decodeInteger(a),
+    heldForMs: decodeInteger(b),
+    place: decodeInteger(c),
+    serverNow: decodeInteger(d),
   };
 }
 
@@ -136,16 +136,16 @@ export function decodeAcquireAll(reply: Reply, count: number): AcquireAllReply {
       status,
       remainingMs: duration(a),
       owner: text(b),
-      serverNow: decodeWhole(c),
+      serverNow: decodeInteger(c),
       fences: rest.map(fence),
     };
-  if (status !== "held" || rest.length !== 1) throw garbage();
+  if (status !== "held" || rest.length !== 1) throw malformedReplyError();
   return {
     status,
-    blocked: decodeWhole(a) - 1,
-    freeInMs: decodeWhole(b),
-    heldForMs: decodeWhole(c),
-    serverNow: decodeWhole(rest[0]),
+    blocked: decodeInteger(a) - 1,
+    freeInMs: decodeInteger(b),
+    heldForMs: decodeInteger(c),
+    serverNow: decodeInteger(rest[0]),
   };
 }
 
@@ -153,7 +153,7 @@ export function decodeConvert(reply: Reply): ConvertReply {
   const [status, newFence, remainingMs] = list(reply);
   if (status === "converted") return { status, fence: fence(newFence), remainingMs: duration(remainingMs) };
   if (status === "refused" || status === "lost") return { status };
-  throw garbage();
+  throw malformedReplyError();
 }
 
 export function decodeTexts(reply: Reply): string[] {
@@ -162,9 +162,9 @@ export function decodeTexts(reply: Reply): string[] {
 
 const HOLDER = {
   hash: text,
-  expiry: decodeWhole,
-  fence: decodeWhole,
-  weight: decodeWhole,
+  expiry: decodeInteger,
+  fence: decodeInteger,
+  weight: decodeInteger,
   mode: decodeMode,
   metadata: decodeMetadata,
   renewedAt: decodeOptionalTime,
@@ -172,8 +172,8 @@ const HOLDER = {
 
 const WAITER = {
   hash: text,
-  since: decodeWhole,
-  weight: decodeWhole,
+  since: decodeInteger,
+  weight: decodeInteger,
   mode: decodeMode,
   metadata: decodeMetadata,
   gone: decodeFlag,
@@ -181,12 +181,12 @@ const WAITER = {
 
 const INSPECTED = {
   kind: decodeLockKind,
-  capacity: decodeWhole,
-  used: decodeWhole,
-  fence: decodeWhole,
-  serverNow: decodeWhole,
-  closedUntil: decodeWhole,
-  waiting: decodeWhole,
+  capacity: decodeInteger,
+  used: decodeInteger,
+  fence: decodeInteger,
+  serverNow: decodeInteger,
+  closedUntil: decodeInteger,
+  waiting: decodeInteger,
   holders: (reply: Reply | undefined) => decodeRows(HOLDER, reply),
   waiters: (reply: Reply | undefined) => decodeRows(WAITER, reply),
 };
@@ -197,34 +197,35 @@ export function decodeInspect(reply: Reply): InspectReply {
 
 export function decodeNumbers(reply: Reply, count: number, min = 0): number[] {
   const items = list(reply);
-  if (items.length !== count) throw garbage();
-  return items.map((value) => decodeWhole(value, min, DAY_MS));
+  if (items.length !== count) throw malformedReplyError();
+  return items.map((value) => decodeInteger(value, min, DAY_MS));
 }
 
 /** Leases never exceed a day, so a larger value is an invalid reply. */
 function duration(value: Reply | undefined): number {
-  return decodeWhole(value, 0, DAY_MS);
+  return decodeInteger(value, 0, DAY_MS);
 }
 
 /** Fencing tokens are never 0. */
 function fence(value: Reply | undefined): number {
-  return decodeWhole(value, 1);
+  return decodeInteger(value, 1);
 }
 
 /** Errors don't echo unknown values, because a reply could contain anything. */
 export function decodeKind(value: Reply | undefined): LockKind | "latch" | "unused" {
-  if (!["mutex", "readwrite", "semaphore", "latch", "unused"].includes(value as string)) throw garbage();
+  if (!["mutex", "readwrite", "semaphore", "latch", "unused"].includes(value as string))
+    throw malformedReplyError();
   return value as LockKind | "latch" | "unused";
 }
 
 export function decodeLockKind(value: Reply | undefined): LockKind | "unused" {
   const kind = decodeKind(value);
-  if (kind === "latch") throw garbage();
+  if (kind === "latch") throw malformedReplyError();
   return kind;
 }
 
 export function decodeMode(value: Reply | undefined): LeaseMode {
-  if (value !== "exclusive" && value !== "shared") throw garbage();
+  if (value !== "exclusive" && value !== "shared") throw malformedReplyError();
   return value;
 }
 
@@ -240,21 +241,21 @@ export function decodeMetadata(value: Reply | undefined): Json | undefined {
 
 /** Scripts send 0 for a missing timestamp. */
 export function decodeOptionalTime(value: Reply | undefined): number | undefined {
-  return decodeWhole(value) || undefined;
+  return decodeInteger(value) || undefined;
 }
 
 export function decodeFlag(reply: Reply | undefined): boolean {
-  if (reply !== 0 && reply !== 1) throw garbage();
+  if (reply !== 0 && reply !== 1) throw malformedReplyError();
   return reply === 1;
 }
 
-export function decodeWhole(
+export function decodeInteger(
   value: Reply | undefined,
   min = 0,
   max: number = Number.MAX_SAFE_INTEGER,
 ): number {
   if (typeof value !== "number" || !Number.isSafeInteger(value) || value < min || value > max)
-    throw garbage();
+    throw malformedReplyError();
   return value;
 }
 
@@ -272,22 +273,22 @@ function decodeRow<C extends Columns>(columns: C, row: readonly Reply[]): Row<C>
 export function decodeRows<C extends Columns>(columns: C, reply: Reply | undefined): Row<C>[] {
   const items = list(reply);
   const width = Object.keys(columns).length;
-  if (items.length % width !== 0) throw garbage();
+  if (items.length % width !== 0) throw malformedReplyError();
   return Array.from({ length: items.length / width }, (_, i) => decodeRow(columns, items.slice(i * width)));
 }
 
 export function list(reply: Reply | undefined): readonly Reply[] {
-  if (!Array.isArray(reply)) throw garbage();
+  if (!Array.isArray(reply)) throw malformedReplyError();
   return reply;
 }
 
 export function text(value: Reply | undefined): string {
-  if (typeof value !== "string") throw garbage();
+  if (typeof value !== "string") throw malformedReplyError();
   return value;
 }
 
 /** The reply is unrecognized, so the request's outcome is unknown. */
-export function garbage(): HoldfastError {
+export function malformedReplyError(): HoldfastError {
   return new HoldfastError(
     "unavailable",
     "the reply didn't come from a Holdfast script. Check that the store's URL has no extra path.",

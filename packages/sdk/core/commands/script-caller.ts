@@ -1,8 +1,8 @@
-import { HoldfastError, withCaller, withLock } from "../errors.ts";
+import { HoldfastError, recaptureStack, withLock } from "../errors.ts";
 import type { Emit, Verb } from "../events.ts";
 import { buildKeys } from "../names.ts";
 import type { Reply, RunOptions, Script, Store } from "../store/store.ts";
-import { decodeKind, decodeWhole } from "./replies.ts";
+import { decodeInteger, decodeKind } from "./replies.ts";
 
 /**
  * Runs a script on the named locks' keys, followed by `moreKeys`. Emits retries and notices as events, and rejects if a
@@ -26,7 +26,7 @@ export function scriptCaller(store: Store, namespace: string, emit: Emit): Scrip
     for (const key of moreKeys) keys.push(key);
     let reply: Reply;
     try {
-      reply = await store.run(script, keys, args.map(String), reporting(options, emit, names, during));
+      reply = await store.run(script, keys, args.map(String), withEvents(options, emit, names, during));
     } catch (error) {
       throw withLock(error, names, options);
     }
@@ -40,7 +40,7 @@ export function scriptCaller(store: Store, namespace: string, emit: Emit): Scrip
 }
 
 /** Wraps the options to emit retries and notices as events. */
-export function reporting(
+export function withEvents(
   options: RunOptions,
   emit: Emit,
   names: readonly string[],
@@ -81,12 +81,12 @@ export function checkReadable(names: string | undefined | readonly string[], rep
   const all = [names].flat();
   const name = all[Number(reply.at(-1)) - 1] ?? all[0];
   const error = status === "kind" ? kindMismatch(name, reply) : writtenByNewerVersion(JSON.stringify(name));
-  throw withCaller(withLock(error, name === undefined ? [] : [name]), {});
+  throw recaptureStack(withLock(error, name === undefined ? [] : [name]), {});
 }
 
 export function kindMismatch(name: string | undefined, [, kind, capacity]: readonly Reply[]): HoldfastError {
   const used = kind
-    ? `as a ${decodeKind(kind)} of capacity ${decodeWhole(capacity)}`
+    ? `as a ${decodeKind(kind)} of capacity ${decodeInteger(capacity)}`
     : "by something that is not a lock";
   return new HoldfastError(
     "kind-mismatch",

@@ -9,22 +9,23 @@ export type SlotOf = (name: string) => number | string;
  * and only that rejection reveals it. Two locks rarely share one of the 16,384 slots, so each lock then gets its own
  * request.
  */
-const divided = new WeakSet<Store>();
+const shardedStores = new WeakSet<Store>();
 
 export function createSlotLookup(store: Store, namespace: string): SlotOf {
-  return (name) => store.slotOf?.(buildKeys(namespace, name)[0] as string) ?? (divided.has(store) ? name : 0);
+  return (name) =>
+    store.slotOf?.(buildKeys(namespace, name)[0] as string) ?? (shardedStores.has(store) ? name : 0);
 }
 
 /** Whether one script can use any combination of locks, as far as we know. */
 export function hasOneSlot(store: Store): boolean {
-  return !store.slotOf && !divided.has(store);
+  return !store.slotOf && !shardedStores.has(store);
 }
 
 /** Checks for a cross-slot error. After one occurs, the store's scripts get one lock each. */
-export function failedAcrossSlots(store: Store, error: unknown): boolean {
+export function detectCrossSlot(store: Store, error: unknown): boolean {
   // Match on the message, because the store may come from another copy of this package.
   const refused = String((error as Error | undefined)?.message).includes("(CROSSSLOT)");
-  if (refused) divided.add(store);
+  if (refused) shardedStores.add(store);
   return refused;
 }
 
@@ -57,26 +58,26 @@ export async function perSlot<Row, T>(
   request: (group: readonly [Row, ...Row[]]) => Promise<readonly T[]>,
   maxRows: number = MAX_READ_NAMES,
 ): Promise<T[]> {
-  const answers = new Map<Row, T>();
+  const results = new Map<Row, T>();
   const send = async (group: readonly Row[]): Promise<unknown> => {
     try {
       const replies = await request(group as [Row, ...Row[]]);
-      for (const [i, row] of group.entries()) answers.set(row, replies[i] as T);
+      for (const [i, row] of group.entries()) results.set(row, replies[i] as T);
     } catch (error) {
-      if (group.length < 2 || !failedAcrossSlots(store, error)) throw error;
+      if (group.length < 2 || !detectCrossSlot(store, error)) throw error;
       return Promise.all(group.map((row) => send([row])));
     }
   };
   const groups = groupBy([...rows.entries()], ([i, row]) => `${slotOf(row)} ${Math.floor(i / maxRows)}`);
   await Promise.all(groups.map((group) => send(group.map(([, row]) => row))));
-  return rows.map((row) => answers.get(row) as T);
+  return rows.map((row) => results.get(row) as T);
 }
 
 /**
  * Wraps options for a call with multiple requests. `onSend` only fires for the first, so no lease is trusted for too
  * long.
  */
-export function forSeveral(options: RunOptions): RunOptions {
+export function withFirstOnSend(options: RunOptions): RunOptions {
   let sent = false;
   return {
     ...options,

@@ -8,9 +8,9 @@ import {
   type AcquireAllReply,
   decodeAcquireAll,
   decodeFlag,
-  decodeWhole,
-  garbage,
+  decodeInteger,
   list,
+  malformedReplyError,
   text,
 } from "./replies.ts";
 import { checkReadable, type ScriptCaller } from "./script-caller.ts";
@@ -19,7 +19,7 @@ import {
   beginTransactionScript,
   commitTransactionScript,
 } from "./scripts.generated.ts";
-import { failedAcrossSlots } from "./slots.ts";
+import { detectCrossSlot } from "./slots.ts";
 import { type AttemptTerms, type Claim, encodeQueueEntry, mutex } from "./target.ts";
 import { checkValueKey } from "./value-commands.ts";
 import {
@@ -80,7 +80,7 @@ export function transactionCommands(
   /** Translates a cross-slot error. A cluster behind a single endpoint can't be detected until a request fails. */
   const inOneSlot = <T>(names: readonly string[], request: Promise<T>) =>
     request.catch((error) => {
-      throw failedAcrossSlots(store, error) ? inSeveralSlots(names) : error;
+      throw detectCrossSlot(store, error) ? crossSlotError(names) : error;
     });
 
   return {
@@ -90,7 +90,7 @@ export function transactionCommands(
       for (const key of batch.keys) checkValueKey(namespace, key);
       if (!store.slotOf) return batch;
       const keys = [...names.map((name) => buildKeys(namespace, name)[0] as string), ...batch.keys];
-      if (new Set(keys.map((key) => store.slotOf?.(key))).size > 1) throw inSeveralSlots(names);
+      if (new Set(keys.map((key) => store.slotOf?.(key))).size > 1) throw crossSlotError(names);
       return batch;
     },
     async begin(reads, ...acquire) {
@@ -104,9 +104,9 @@ export function transactionCommands(
       const args = [encodeQueueEntry(namespace, mutex(""), claim, terms), names.length, ...reads.args];
       const keys = [...reads.keys, ...cancellationKeys(namespace, names, claim.attempt)];
       const request = run(beginTransactionAllScript, "acquire", names, args, options, keys);
-      const [ofLocks, work] = list(await inOneSlot(names, request));
-      checkReadable(names, list(ofLocks));
-      const lock = decodeAcquireAll(list(ofLocks), names.length);
+      const [lockReply, work] = list(await inOneSlot(names, request));
+      checkReadable(names, list(lockReply));
+      const lock = decodeAcquireAll(list(lockReply), names.length);
       return { lock, work: lock.status === "granted" ? decodeReads(reads, work) : undefined };
     },
     async commit(writes, names, { name, fence }, { attempt, owner }, options) {
@@ -123,8 +123,8 @@ function decodeResult({ names, keys, args }: Batch, reply: Reply | undefined): B
   const [status, detail, line] = list(reply);
   if (status === "done" && list(detail).length === names.length)
     return { status, replies: [...list(detail)] };
-  if (status !== "failed") throw garbage();
-  const index = decodeWhole(detail, 1, names.length) - 1;
+  if (status !== "failed") throw malformedReplyError();
+  const index = decodeInteger(detail, 1, names.length) - 1;
   return { status, index, reason: redact(text(line), [...keys, ...args]) };
 }
 
@@ -148,11 +148,11 @@ function decodeCommit(writes: Batch, status: string, result: readonly Reply[]): 
   const [, number] = /^failed-(\d+)$/.exec(status) ?? [];
   if (number) return { status: "failed", index: Number(number) - 1, reason: undefined };
   const known = WRITE_ONCE_STATUSES.find((one) => one === status);
-  if (!known) throw garbage();
+  if (!known) throw malformedReplyError();
   return { status: known };
 }
 
-function inSeveralSlots(names: readonly string[]): unknown {
+function crossSlotError(names: readonly string[]): unknown {
   const error = invalid(
     "the transaction's locks and keys are in different cluster slots, so one script can't use them all. " +
       'Nothing was written. Use one lock, with its name as the hash tag in every key, such as lock "shop:7" with ' +

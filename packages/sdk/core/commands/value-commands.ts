@@ -2,9 +2,9 @@ import { type HoldfastError, invalid, withLock } from "../errors.ts";
 import { buildKeys, receiptKey } from "../names.ts";
 import type { Reply, Store } from "../store/store.ts";
 import { isIntact } from "./intact.ts";
-import { garbage, list, text } from "./replies.ts";
+import { list, malformedReplyError, text } from "./replies.ts";
 import { acquireAndReadScript, writeAndReleaseScript } from "./scripts.generated.ts";
-import { failedAcrossSlots } from "./slots.ts";
+import { detectCrossSlot } from "./slots.ts";
 import {
   type AcquireArguments,
   type AcquiredWith,
@@ -54,13 +54,13 @@ export function valueCommands(store: Store, namespace: string, scripts: WorkScri
       const [{ name }] = acquire;
       const [record = ""] = buildKeys(namespace, name);
       checkValueKey(namespace, key);
-      if (store.slotOf?.(key) !== store.slotOf?.(record)) throw inOtherSlot(key, name);
+      if (store.slotOf?.(key) !== store.slotOf?.(record)) throw crossSlotError(key, name);
       try {
         const script = acquireAndReadScript;
         const { lock, work } = await scripts.acquire({ script, keys: [key], args: [] }, ...acquire);
         return { lock, work: lock !== "skipped" && lock.status === "granted" ? decodeRead(work) : undefined };
       } catch (error) {
-        throw failedAcrossSlots(store, error) ? inOtherSlot(key, name) : error;
+        throw detectCrossSlot(store, error) ? crossSlotError(key, name) : error;
       }
     },
     async writeAndRelease(key, write, ...release) {
@@ -71,7 +71,7 @@ export function valueCommands(store: Store, namespace: string, scripts: WorkScri
       const keys = [key, receiptKey(namespace, name, attempt)];
       const { wasHeld, work } = await scripts.release({ script, keys, args }, ...release);
       const status = work === "conflict" ? work : WRITE_ONCE_STATUSES.find((known) => known === work);
-      if (!status) throw garbage();
+      if (!status) throw malformedReplyError();
       return { wasHeld, work: status };
     },
   };
@@ -89,10 +89,10 @@ function decodeRead(reply: Reply): ValueRead {
     return isIntact(value, measure) ? { value: text(value), digest: text(digest) } : "not-text";
   if (status === "missing") return { value: null };
   if (status === "other-type") return status;
-  throw garbage();
+  throw malformedReplyError();
 }
 
-function inOtherSlot(key: string, name: string): HoldfastError {
+function crossSlotError(key: string, name: string): HoldfastError {
   const error = invalid(
     `key ${JSON.stringify(key)} and lock ${JSON.stringify(name)} are in different cluster slots, so one ` +
       'script cannot change both. Set lock to the hash tag in the key: update("{cart:42}:items", fn, { lock: "cart:42" }).',

@@ -68,8 +68,8 @@ export function workScripts(
       const own = encodeAcquire(store, namespace, ...acquire);
       const moreKeys = [...keys, ...own.keys];
       const reply = await run(script, "acquire", [name], [...own.args, ...args], own.options, moreKeys);
-      const [ofLock = null, work = null] = list(reply);
-      const lock = list(ofLock);
+      const [lockReply = null, work = null] = list(reply);
+      const lock = list(lockReply);
       checkReadable(name, lock);
       return { lock: lock[0] === "skipped" ? "skipped" : decodeAcquire(lock), work };
     },

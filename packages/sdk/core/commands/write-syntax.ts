@@ -54,22 +54,22 @@ export const WRITE_SYNTAX: Readonly<Record<string, string>> = {
 const SCORE = /^[+-]?(inf(inity)?|(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?|0x[\da-f.]+(p[+-]?\d+)?)$/i;
 const ID = /^\s*\+?\d+(-\s*\+?\d+)?$/;
 
-const isWhole = (word: string) =>
+const isInteger = (word: string) =>
   /^(0|-?[1-9]\d{0,18})$/.test(word) && BigInt.asIntN(64, BigInt(word)) === BigInt(word);
 const isWithin = (word: string, limit: number) => SCORE.test(word) && Math.abs(Number(word)) <= limit;
 
 /** Description and validator for each argument kind. `text` accepts anything. */
 const KINDS: Readonly<Record<string, readonly [string, (word: string) => boolean]>> = {
-  whole: ["a 64-bit integer. Round it, or use a smaller unit, such as cents", isWhole],
-  count: ["a nonnegative integer", (word) => isWhole(word) && Number(word) >= 0],
+  whole: ["a 64-bit integer. Round it, or use a smaller unit, such as cents", isInteger],
+  count: ["a nonnegative integer", (word) => isInteger(word) && Number(word) >= 0],
   positive: [
     "an integer, 1 or greater. Round up fractional times",
-    (word) => isWhole(word) && Number(word) > 0,
+    (word) => isInteger(word) && Number(word) > 0,
   ],
-  counted: ["the number of fields that follow it", (word) => isWhole(word) && Number(word) > 0],
+  counted: ["the number of fields that follow it", (word) => isInteger(word) && Number(word) > 0],
   countedPairs: [
     "the number of field-value pairs that follow it",
-    (word) => isWhole(word) && Number(word) > 0,
+    (word) => isInteger(word) && Number(word) > 0,
   ],
   filled: ["a nonempty string", (word) => word !== ""],
   bit: ["0 or 1", (word) => /^[01]$/.test(word)],
@@ -109,12 +109,12 @@ function findConflict(options: string, rest: readonly string[]): string | undefi
 }
 
 /**
- * Validates a write command's arguments. Errors identify the command as `which` and omit the arguments, which may be
+ * Validates a write command's arguments. Errors identify the command as `label` and omit the arguments, which may be
  * confidential.
  *
  * @throws HoldfastError `invalid-argument` if `words` doesn't match the command's syntax in the table.
  */
-export function checkSyntax(which: string, words: readonly string[]): void {
+export function checkSyntax(label: string, words: readonly string[]): void {
   const row = Object.entries(WRITE_SYNTAX).find(([names]) => names.split(" ").includes(words[0] as string));
   if (!row) return;
   const [once = "", repeated] = row[1].split("*");
@@ -124,14 +124,14 @@ export function checkSyntax(which: string, words: readonly string[]): void {
 
   function take(kind: string, ifMissing: string): void {
     const word = words[at];
-    if (word === undefined) throw invalid(`${which} is missing ${ifMissing}.`);
+    if (word === undefined) throw invalid(`${label} is missing ${ifMissing}.`);
     if (kind === "sign") {
       // The sign is optional.
       if (word !== "~" && word !== "=") return;
       options.push(word);
     }
     const [expected, fits] = KINDS[kind] ?? [];
-    if (fits && !fits(word)) throw invalid(`argument ${at} of ${which} must be ${expected}.`);
+    if (fits && !fits(word)) throw invalid(`argument ${at} of ${label} must be ${expected}.`);
     at++;
     if (kind === "counted") for (let left = Number(word); left > 0; left--) take("text", "a field");
     if (kind === "countedPairs")
@@ -146,8 +146,8 @@ export function checkSyntax(which: string, words: readonly string[]): void {
       for (const group of groups) {
         const option = group.split("|").find((one) => one.split(":")[0] === name);
         if (!option) continue;
-        const rival = chosen.get(group) ?? name;
-        if (rival !== name) throw invalid(`${which} cannot have both ${rival} and ${name}.`);
+        const previous = chosen.get(group) ?? name;
+        if (previous !== name) throw invalid(`${label} cannot have both ${previous} and ${name}.`);
         chosen.set(group, name);
         kinds = option.split(":").slice(1);
       }
@@ -159,7 +159,7 @@ export function checkSyntax(which: string, words: readonly string[]): void {
       for (const kind of kinds) take(kind, `the value of ${name}`);
     }
     const conflict = findConflict(options.join(" "), words.slice(at));
-    if (conflict) throw invalid(`${which} ${conflict}.`);
+    if (conflict) throw invalid(`${label} ${conflict}.`);
   }
 
   // Each part is one argument kind or a run of adjacent options.
@@ -173,5 +173,5 @@ export function checkSyntax(which: string, words: readonly string[]): void {
     do for (const kind of kinds) take(kind, ifMissing);
     while (at < words.length);
   }
-  if (at < words.length) throw invalid(`argument ${at} of ${which} is not a valid option.`);
+  if (at < words.length) throw invalid(`argument ${at} of ${label} is not a valid option.`);
 }

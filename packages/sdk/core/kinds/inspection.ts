@@ -1,7 +1,7 @@
 import { checkKnown, checkWhole } from "../check.ts";
 import type { Clock } from "../clock.ts";
 import type { LockCommands } from "../commands/lock-commands.ts";
-import { noLock } from "../commands/lock-scripts.ts";
+import { ignoreUnreadable } from "../commands/lock-scripts.ts";
 import type { InspectReply } from "../commands/replies.ts";
 import type { LockKind } from "../commands/target.ts";
 import { checkListStart } from "../names.ts";
@@ -129,7 +129,7 @@ async function inspectNames(
   commands: LockCommands,
   names: readonly string[],
 ): Promise<(InspectReply | undefined)[]> {
-  const inspect = (name: string) => commands.inspect(name, SHOWN, {}).catch(noLock);
+  const inspect = (name: string) => commands.inspect(name, SHOWN, {}).catch(ignoreUnreadable);
   if (!commands.inspectAll) return Promise.all(names.map(inspect));
   const replies = await commands.inspectAll(names, SHOWN, {});
   // The batch script checks `gone` for only a few waiters per lock, so inspect longer queues individually.

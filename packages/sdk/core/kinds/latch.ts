@@ -5,8 +5,8 @@ import { randomToken } from "../commands/target.ts";
 import { HoldfastError } from "../errors.ts";
 import { type ParsedOptions, parseOptions } from "../lease/options.ts";
 import { DAY_MS, MAX_LATCH_COUNT, MIN_KEEP_MS } from "../limits.ts";
-import { pollingPace } from "../queue/pace.ts";
 import { msUntilLastPoll } from "../queue/poll-plan.ts";
+import { pollingSchedule } from "../queue/poll-schedule.ts";
 import { POLL } from "../queue/wake-up.ts";
 import type { WakeUps } from "../queue/wake-ups.ts";
 
@@ -94,7 +94,7 @@ export function latch(
     const leftMs = () => waitMs - elapsedMs(clock, started);
     const wakeUps = currentWakeUps();
     const inbox = wakeUps.listen(randomToken(clock));
-    const polling = pollingPace(clock, 2 * MAX_PAUSE_MS, false);
+    const polling = pollingSchedule(clock, 2 * MAX_PAUSE_MS, false);
     let remaining: number | undefined;
     let subscribing = false;
 
@@ -140,13 +140,13 @@ export function latch(
   return {
     async countDown(n = 1, options = {}) {
       checkWhole("n", n, 1, MAX_LATCH_COUNT);
-      const given = checkKnown(options, ["attemptId", "signal"], "countDown option");
-      const { signal, attemptId = randomToken(clock) } = parseOptions(given, context.defaults, false);
+      const checked = checkKnown(options, ["attemptId", "signal"], "countDown option");
+      const { signal, attemptId = randomToken(clock) } = parseOptions(checked, context.defaults, false);
       return context.commands.latch(name, { count, keepMs, attempt: attemptId, n }, { signal });
     },
     async wait(options = {}) {
-      const given = checkKnown(options, ["waitMs", "signal"], "wait option");
-      await context.closing.run(parseOptions(given, context.defaults, false), wait);
+      const checked = checkKnown(options, ["waitMs", "signal"], "wait option");
+      await context.closing.run(parseOptions(checked, context.defaults, false), wait);
     },
     remaining: async () => context.commands.latch(name, { ...read, keepMs: 0 }, {}),
   };

@@ -2,7 +2,12 @@ import { checkMs, checkObject, checkSignal } from "../check.ts";
 import { elapsedMs, instant, sleep, systemClock } from "../clock.ts";
 import { type HoldfastError, hasCode, invalid } from "../errors.ts";
 import type { Lease } from "../lease/lease.ts";
-import { PATIENCE, type Patience, type RequestOptions, type WithPatience } from "../lease/options.ts";
+import {
+  RETRY_WINDOW,
+  type RequestOptions,
+  type RetryWindow,
+  type WithRetryWindow,
+} from "../lease/options.ts";
 import type { Mutexes } from "./mutexes.ts";
 import { isDown, isExhausted } from "./outage.ts";
 
@@ -23,7 +28,7 @@ type Tried<T> =
   | { readonly result: T }
   | { readonly error: unknown; readonly wasRetried: boolean; readonly tookMs: number };
 
-const NO_RETRIES: Patience = { retryWhile: () => false };
+const NO_RETRIES: RetryWindow = { retryWhile: () => false };
 const USAGE = "lockedIfPossible(locks, name, options, fn)";
 /** The shortest time limit for a request: one slow round trip. */
 const MIN_LIMIT_MS = 500;
@@ -69,9 +74,9 @@ export async function lockedIfPossible<T>(
   const fn = args.pop() as Work<T>;
   if (typeof fn !== "function")
     throw invalid(`lockedIfPossible needs a function as its last argument: ${USAGE}.`);
-  const [given = {}] = args as [LockedIfPossibleOptions?];
-  checkObject(given, "option");
-  const { answerWithinMs = 2000, ...options } = given;
+  const [input = {}] = args as [LockedIfPossibleOptions?];
+  checkObject(input, "option");
+  const { answerWithinMs = 2000, ...options } = input;
   checkMs("answerWithinMs", answerWithinMs, MIN_LIMIT_MS, 60_000);
   checkSignal(options.signal);
 
@@ -89,27 +94,27 @@ export async function lockedIfPossible<T>(
 async function requestUnlessDown<T>(
   locks: Pick<Mutexes, "request">,
   name: string,
-  given: RequestOptions,
+  input: RequestOptions,
   answerWithinMs: number,
   fn: Work<T>,
 ): Promise<{ readonly result: T } | { readonly outage: HoldfastError }> {
   const started = instant(systemClock);
   // Only the first call uses `attemptId`. A failed call is canceled in the background by its ID, which would end a
   // later lease with the same ID.
-  const { attemptId: _, ...reusable } = given;
+  const { attemptId: _, ...reusable } = input;
   const remaining = (): RequestOptions =>
-    given.waitMs === undefined
+    input.waitMs === undefined
       ? reusable
-      : { ...reusable, waitMs: given.waitMs - elapsedMs(systemClock, started) };
+      : { ...reusable, waitMs: input.waitMs - elapsedMs(systemClock, started) };
 
   let hasRun = false;
 
   /** Calls `locks.request` with a time limit that applies until the lock is granted or found busy. */
-  async function tryWithin(limitMs: number, options: RequestOptions, more?: Patience): Promise<Tried<T>> {
+  async function tryWithin(limitMs: number, options: RequestOptions, more?: RetryWindow): Promise<Tried<T>> {
     const sentAt = instant(systemClock);
     let hasResponded = false;
     let wasRetried = false;
-    const patience: Patience = {
+    const retryWindow: RetryWindow = {
       budgetMs: limitMs,
       attemptMs: limitMs,
       // With `patienceMs`, the store would split the time among retries, leaving each too short for a slow response.
@@ -118,7 +123,7 @@ async function requestUnlessDown<T>(
       onBusy: () => (hasResponded = true),
       ...more,
     };
-    const limited: WithPatience = { ...options, [PATIENCE]: patience };
+    const limited: WithRetryWindow = { ...options, [RETRY_WINDOW]: retryWindow };
     try {
       const result = await locks.request(name, limited, (lease) => {
         hasResponded = true;
@@ -128,14 +133,14 @@ async function requestUnlessDown<T>(
       return { result };
     } catch (error) {
       if (hasResponded) throw error;
-      given.signal?.throwIfAborted();
+      input.signal?.throwIfAborted();
       return { error, wasRetried, tookMs: elapsedMs(systemClock, sentAt) };
     }
   }
 
   /** Set while the next call is the one that confirms an outage. */
   let confirmWithinMs: number | undefined;
-  for (let options = given, restarts = 0; ; options = remaining()) {
+  for (let options = input, restarts = 0; ; options = remaining()) {
     const limitMs = confirmWithinMs ?? answerWithinMs;
     const tried = await tryWithin(limitMs, options, confirmWithinMs ? NO_RETRIES : undefined);
     if ("result" in tried) return tried;
@@ -171,7 +176,7 @@ async function requestUnlessDown<T>(
       confirmWithinMs = wasRetried ? answerWithinMs : Math.max(answerWithinMs / 4, MIN_LIMIT_MS);
       // Wait out the rest of `answerWithinMs`, so that fast failures don't make a brief interruption look like an
       // outage.
-      await sleep(systemClock, answerWithinMs - tookMs, given.signal);
+      await sleep(systemClock, answerWithinMs - tookMs, input.signal);
     }
   }
 }

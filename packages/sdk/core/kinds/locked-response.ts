@@ -1,13 +1,13 @@
-import { abortedBy, abortWith } from "../abort.ts";
+import { abortWith, combineSignals } from "../abort.ts";
 import { BodyRelay } from "../calls/body-relay.ts";
 import type { LockVerbs } from "../calls/calls.ts";
 import { partsToCopy } from "../calls/fetched-body.ts";
 import { checkFlag, checkObject } from "../check.ts";
-import { atMost, systemClock } from "../clock.ts";
+import { raceTimeout, systemClock } from "../clock.ts";
 import { invalid } from "../errors.ts";
+import { actualLossSignal } from "../lease/actual-loss.ts";
 import type { Lease } from "../lease/lease.ts";
-import { type RequestOptions, USUAL_HOLD_MS } from "../lease/options.ts";
-import { trueLoss } from "../lease/true-loss.ts";
+import { DEFAULT_HOLD_MS, type RequestOptions } from "../lease/options.ts";
 import type { Mutexes } from "./mutexes.ts";
 import type { Weight } from "./semaphore.ts";
 
@@ -91,16 +91,16 @@ export async function lockedResponse(
       `lockedResponse needs a string lock name, not ${type}: ${USAGE}. ` +
         "For a semaphore, read lock, or write lock, omit the name.",
     );
-  const [given = {}] = typeof args.at(-1) === "string" ? [] : args.splice(-1);
-  checkObject(given, "option");
+  const [input = {}] = typeof args.at(-1) === "string" ? [] : args.splice(-1);
+  checkObject(input, "option");
   // With a background release, the reader's next request could find the lock still held.
   const {
     release = "await",
     cancelOnDisconnect = false,
     ...rest
-  } = given as RequestOptions & DisconnectOptions;
+  } = input as RequestOptions & DisconnectOptions;
   checkFlag("cancelOnDisconnect", cancelOnDisconnect);
-  const options = { ...rest, release, [USUAL_HOLD_MS]: RESPONSE_HOLD_MS };
+  const options = { ...rest, release, [DEFAULT_HOLD_MS]: RESPONSE_HOLD_MS };
   const request = (work: unknown) => locks.request(...args, options, work);
   return await respondUnder(request, fn as Respond, rest.signal, cancelOnDisconnect);
 }
@@ -131,8 +131,8 @@ function respondUnder(
 
     async function work(lease: Lease): Promise<void> {
       response = checkResponse(await fn(lease));
-      const lost = trueLoss(lease);
-      const first = cancelOnDisconnect ? abortedBy(lost, signal, canceled.signal) : undefined;
+      const lost = actualLossSignal(lease);
+      const first = cancelOnDisconnect ? combineSignals(lost, signal, canceled.signal) : undefined;
       stop = first?.signal;
       try {
         const parts = response.body && (await partsToCopy(response, response.body, stop ?? lost));
@@ -145,7 +145,8 @@ function respondUnder(
         await relay.readSource(stop ?? lost);
       } finally {
         first?.stop();
-        if (first && relay?.sourceCleanup) await atMost(systemClock, CLEANUP_MS, relay.sourceCleanup, lost);
+        if (first && relay?.sourceCleanup)
+          await raceTimeout(systemClock, CLEANUP_MS, relay.sourceCleanup, lost);
       }
     }
 

@@ -6,7 +6,7 @@ import {
   tryAcquireLock,
 } from "../calls/calls.ts";
 import { type ClientContext, connectToStore, createContext, type LocksOptions } from "../calls/context.ts";
-import { allowWork } from "../calls/work.ts";
+import { registerWorkContext } from "../calls/work.ts";
 import { leaseCommands, leaseCommandsWithoutValues } from "../commands/lease-scripts.ts";
 import { mutex } from "../commands/target.ts";
 import { disposable } from "../disposable.ts";
@@ -104,9 +104,9 @@ export function createMutexes(options: LocksOptions = {}): Mutexes {
   return createMutexesFor("createMutexes", options);
 }
 
-/** Like `createMutexes`, but messages name `maker`, the calling public function or class. */
-export function createMutexesFor(maker: string, options: LocksOptions): Mutexes {
-  const connection = connectToStore(maker, options, leaseCommands);
+/** Like `createMutexes`, but messages name `apiName`, the calling public function or class. */
+export function createMutexesFor(apiName: string, options: LocksOptions): Mutexes {
+  const connection = connectToStore(apiName, options, leaseCommands);
   return mutexes(createContext(connection, options));
 }
 
@@ -117,27 +117,27 @@ export type TaskMutexes = Pick<Mutexes, "acquire" | "tryAcquire" | "close">;
  * Like `createMutexesFor`, but omits `update` and `request` to keep them out of job and `once` bundles. The store must
  * support values.
  */
-export function createTaskMutexes(maker: string, options: LocksOptions): TaskMutexes {
-  const context = createContext(connectToStore(maker, options, leaseCommandsWithoutValues), options);
+export function createTaskMutexes(apiName: string, options: LocksOptions): TaskMutexes {
+  const context = createContext(connectToStore(apiName, options, leaseCommandsWithoutValues), options);
   const { close } = context.closing;
-  allowWork({ close }, context);
+  registerWorkContext({ close }, context);
   return {
-    acquire: (name, given) => acquireLock(context, mutexTarget(name), given),
-    tryAcquire: (name, given) => tryAcquireLock(context, mutexTarget(name), given),
+    acquire: (name, input) => acquireLock(context, mutexTarget(name), input),
+    tryAcquire: (name, input) => tryAcquireLock(context, mutexTarget(name), input),
     close,
   };
 }
 
 export function mutexes(context: ClientContext): Mutexes {
   const { close } = context.closing;
-  if ("values" in context.commands) allowWork({ close }, context);
+  if ("values" in context.commands) registerWorkContext({ close }, context);
   return disposable<Omit<Mutexes, typeof Symbol.asyncDispose>>(
     {
-      acquire: (name, given) => acquireLock(context, mutexTarget(name), given),
-      tryAcquire: (name, given) => tryAcquireLock(context, mutexTarget(name), given),
+      acquire: (name, input) => acquireLock(context, mutexTarget(name), input),
+      tryAcquire: (name, input) => tryAcquireLock(context, mutexTarget(name), input),
       request: <T>(name: string, ...args: RequestArguments<RequestOptions, T>) =>
         requestLock(context, mutexTarget(name), args, "request(name, options, fn)"),
-      update: (key, fn, given) => update(context, key, fn, given),
+      update: (key, fn, input) => update(context, key, fn, input),
       close,
     },
     // Leases that can't be released will expire.

@@ -1,7 +1,7 @@
 import type { LocksContext } from "../calls/context.ts";
-import { parseRelease, runToEnd, runUnder } from "../calls/run-under.ts";
-import { takeWith } from "../calls/work.ts";
-import { type Doubts, writeOnce } from "../calls/write-once.ts";
+import { parseRelease, runToCompletion, runUnderLease } from "../calls/run-under-lease.ts";
+import { acquireWith } from "../calls/work.ts";
+import { type UnknownOutcomeText, writeOnce } from "../calls/write-once.ts";
 import { checkObject } from "../check.ts";
 import type { Batch, BatchKind } from "../commands/batch.ts";
 import type { LockCommands, StoreCommands } from "../commands/lock-commands.ts";
@@ -46,7 +46,7 @@ export interface TransactionResult<Replies = Reply[]> {
   readonly writeReplies: Reply[] | undefined;
 }
 
-const DOUBTS: Doubts = {
+const DOUBTS: UnknownOutcomeText = {
   outcome:
     "the transaction may have applied all, none, or only the first few of its writes (never twice). Check the keys " +
     "in the next transaction before retrying the change.",
@@ -57,11 +57,11 @@ const DOUBTS: Doubts = {
 export async function transaction<Replies>(
   context: LocksContext,
   locks: string | readonly string[],
-  givenReads: readonly RedisCommand[],
+  inputReads: readonly RedisCommand[],
   fn: TransactionFunction<Replies>,
-  given: TransactionOptions = {},
+  input: TransactionOptions = {},
 ): Promise<TransactionResult<Replies>> {
-  const { names, release, options } = parseTransaction(context, locks, fn, given);
+  const { names, release, options } = parseTransaction(context, locks, fn, input);
   const { transactions } = context.commands as StoreCommands;
   if (!transactions)
     throw invalid(
@@ -69,11 +69,11 @@ export async function transaction<Replies>(
         "use request or acquireAll, and send the fencing token with your writes. Test transactions on a local Redis " +
         "(see docs/guides/transactions.md).",
     );
-  const reads = transactions.prepare("read", givenReads, names);
-  return runToEnd(context, async () => {
+  const reads = transactions.prepare("read", inputReads, names);
+  return runToCompletion(context, async () => {
     const { lease, read } = await takeAndRead(context, transactions, names, reads, options);
     lease.leaseState.storesResult = true;
-    return runUnder(context, lease, release, async () => {
+    return runUnderLease(context, lease, release, async () => {
       if (read.status === "failed") throw commandFailed("read", reads, read, names);
       const readReplies = read.replies as Replies;
       const writes = transactions.prepare("write", (await fn(readReplies, lease)) ?? [], names);
@@ -96,7 +96,7 @@ async function takeAndRead(
 ): Promise<{ readonly lease: HeldLease; readonly read: BatchResult }> {
   const [first = ""] = names;
   if (names.length === 1) {
-    const { lease, work } = await takeWith(context, first, options, acquire, (...request) =>
+    const { lease, work } = await acquireWith(context, first, options, acquire, (...request) =>
       transactions.begin(reads, ...request),
     );
     return { lease: lease as HeldLease, read: work as BatchResult };
@@ -113,7 +113,7 @@ async function takeAndRead(
   return { lease: lease as HeldLease, read: read as BatchResult };
 }
 
-function parseTransaction(context: LocksContext, locks: unknown, fn: unknown, given: TransactionOptions) {
+function parseTransaction(context: LocksContext, locks: unknown, fn: unknown, input: TransactionOptions) {
   const list = typeof locks === "string" ? [locks] : locks;
   if (!Array.isArray(list) || list.length === 0 || list.length > MAX_CHANGED_NAMES)
     throw invalid(`transaction needs a lock name or an array of 1 to ${MAX_CHANGED_NAMES} names.`);
@@ -122,8 +122,8 @@ function parseTransaction(context: LocksContext, locks: unknown, fn: unknown, gi
     throw invalid(
       "transaction needs a function as its third argument: transaction(locks, reads, fn, options).",
     );
-  checkObject(given, "option");
-  const { release, ...rest } = given;
+  checkObject(input, "option");
+  const { release, ...rest } = input;
   const options = parseOptions(rest, context.defaults, true, ["release"]);
   if (options.attemptId !== undefined || options.within !== undefined)
     throw invalid(

@@ -1,10 +1,10 @@
 import type { ClientContext } from "../calls/context.ts";
-import { parseRelease, runToEnd, runUnder } from "../calls/run-under.ts";
-import { takeWith } from "../calls/work.ts";
+import { parseRelease, runToCompletion, runUnderLease } from "../calls/run-under-lease.ts";
+import { acquireWith } from "../calls/work.ts";
 import { writeOnce } from "../calls/write-once.ts";
 import { checkMs, checkObject } from "../check.ts";
 import { NOT_TEXT } from "../commands/intact.ts";
-import type { LeaseCommandsOfStore } from "../commands/lease-commands.ts";
+import type { StoreLeaseCommands } from "../commands/lease-commands.ts";
 import type { ValueCommands, ValueFound, ValueWrite } from "../commands/value-commands.ts";
 import { HoldfastError, invalid, withLock } from "../errors.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
@@ -53,22 +53,22 @@ export async function update(
   context: ClientContext,
   key: string,
   fn: UpdateFunction,
-  given: UpdateOptions = {},
+  input: UpdateOptions = {},
 ): Promise<string | null> {
-  const { name, ttls, release, options } = parseUpdate(context, key, fn, given);
-  const { values } = context.commands as LeaseCommandsOfStore;
+  const { name, ttls, release, options } = parseUpdate(context, key, fn, input);
+  const { values } = context.commands as StoreLeaseCommands;
   if (!values)
     throw invalid(
       "update needs a single database. Quorums and the lock service don't store values: use request(), and send " +
         "the fencing token with your write.",
     );
-  return runToEnd(context, async () => {
-    const { work: read, ...taken } = await takeWith(context, name, options, acquire, (...request) =>
+  return runToCompletion(context, async () => {
+    const { work: read, ...taken } = await acquireWith(context, name, options, acquire, (...request) =>
       values.acquireAndRead(key, ...request),
     );
     const lease = taken.lease as HeldLease;
     lease.leaseState.storesResult = true;
-    return runUnder(context, lease, release, async () => {
+    return runUnderLease(context, lease, release, async () => {
       if (read === "not-text") throw notText(key, name);
       if (typeof read !== "object") throw notAString(key, name);
       const value = checkResult(await fn(read.value, lease));
@@ -104,13 +104,13 @@ async function writeIfHeld(
   if (status === "conflict") throw conflict(key, lease.name, write.read);
 }
 
-function parseUpdate(context: ClientContext, key: string, fn: UpdateFunction, given: UpdateOptions) {
+function parseUpdate(context: ClientContext, key: string, fn: UpdateFunction, input: UpdateOptions) {
   if (typeof key !== "string" || key.length === 0 || key.length > MAX_NAME_LENGTH || !isWellFormed(key))
     throw invalid(`update needs a key of 1 to ${MAX_NAME_LENGTH} UTF-16 units, without lone surrogates.`);
   if (typeof fn !== "function")
     throw invalid("update needs a function as its second argument: update(key, fn, options).");
-  checkObject(given, "option");
-  const { lock: name = key, valueTtlMs, initialValueTtlMs, release, ...rest } = given;
+  checkObject(input, "option");
+  const { lock: name = key, valueTtlMs, initialValueTtlMs, release, ...rest } = input;
   checkName(name);
   if (valueTtlMs !== undefined) checkMs("valueTtlMs", valueTtlMs, 1, 365 * DAY_MS);
   if (initialValueTtlMs !== undefined) checkMs("initialValueTtlMs", initialValueTtlMs, 1, 365 * DAY_MS);

@@ -5,10 +5,10 @@ import { invalid } from "../errors.ts";
 import { DAY_MS, TOKEN_PATTERN } from "../limits.ts";
 import { checkName } from "../names.ts";
 import { startLease } from "./held-lease.ts";
-import type { LeaseKeeper } from "./keeper.ts";
 import type { Lease, LeaseJSON } from "./lease.ts";
+import type { LeaseInfo } from "./lease-info.ts";
+import type { LeaseManager } from "./manager.ts";
 import { checkTtl, parseMaxHoldMs, type Renewal } from "./options.ts";
-import type { LeaseTerms } from "./terms.ts";
 
 /** Options for `locks.adopt`. */
 export interface AdoptOptions {
@@ -17,20 +17,20 @@ export interface AdoptOptions {
 }
 
 /** Restores a lease from JSON. The holder must not rely on it until the store confirms it. */
-export function adopt(keeper: LeaseKeeper, value: unknown, options: AdoptOptions = {}): Lease {
+export function adopt(manager: LeaseManager, value: unknown, options: AdoptOptions = {}): Lease {
   const { renew = false } = checkKnown(options, ["renew"], "adopt option");
-  const terms = parseLeaseJSON(value);
-  const maxHoldMs = parseMaxHoldMs(renew, terms.ttlMs);
+  const info = parseLeaseJSON(value);
+  const maxHoldMs = parseMaxHoldMs(renew, info.ttlMs);
   // `expiresAt` comes from another process's clock, so this deadline is only used to end a lease that's never extended.
   // The lease was granted in the past, so it expires within one TTL unless the sender extended it further.
   const { expiresAt } = value as LeaseJSON;
-  const reportedMs = expiresAt - Math.max(keeper.clock.wall(), terms.acquiredAt);
-  const ms = Math.max(reliableMs(terms.ttlMs), Math.min(reportedMs, DAY_MS));
-  const deadline = { from: instant(keeper.clock), ms };
-  return startLease(keeper, terms, deadline, { maxHoldMs, origin: "adopted" });
+  const reportedMs = expiresAt - Math.max(manager.clock.wall(), info.acquiredAt);
+  const ms = Math.max(reliableMs(info.ttlMs), Math.min(reportedMs, DAY_MS));
+  const deadline = { from: instant(manager.clock), ms };
+  return startLease(manager, info, deadline, { maxHoldMs, origin: "adopted" });
 }
 
-function parseLeaseJSON(value: unknown): LeaseTerms {
+function parseLeaseJSON(value: unknown): LeaseInfo {
   const json = value as LeaseJSON;
   const version: unknown = (value as Partial<LeaseJSON> | null | undefined)?.version;
   if (typeof version === "number" && version > 1)
@@ -43,14 +43,15 @@ function parseLeaseJSON(value: unknown): LeaseTerms {
   const valid = {
     names: Array.isArray(names) && names.length > 0,
     kind: ["mutex", "readwrite", "semaphore"].includes(kind),
-    weight: isWhole(weight),
+    weight: isNonNegativeInteger(weight),
     mode: mode === "exclusive" || mode === "shared",
     owner: isToken(owner),
     attemptId: isToken(attemptId),
     // Spread, since `every` skips holes.
-    fence: Array.isArray(fences) && fences.length === names?.length && [...fences].every(isWhole),
-    acquiredAt: isWhole(acquiredAt),
-    expiresAt: isWhole(expiresAt),
+    fence:
+      Array.isArray(fences) && fences.length === names?.length && [...fences].every(isNonNegativeInteger),
+    acquiredAt: isNonNegativeInteger(acquiredAt),
+    expiresAt: isNonNegativeInteger(expiresAt),
   };
   for (const [field, isValid] of Object.entries(valid))
     if (!isValid) throw invalid(`adopt: the lease's ${field} is invalid.`);
@@ -63,6 +64,6 @@ function isToken(value: unknown): boolean {
   return typeof value === "string" && TOKEN_PATTERN.test(value);
 }
 
-function isWhole(value: unknown): boolean {
+function isNonNegativeInteger(value: unknown): boolean {
   return Number.isSafeInteger(value) && (value as number) >= 0;
 }

@@ -1,7 +1,7 @@
 import { type Clock, elapsedMs, type Instant, instant } from "../clock.ts";
 import { type HeldLease, isHeldLease } from "./held-lease.ts";
 import type { Lease } from "./lease.ts";
-import { usualDelayMs } from "./terms.ts";
+import { typicalDelayMs } from "./lease-info.ts";
 
 // When grants arrive together, their callbacks start sequentially. If one blocks the thread, the remaining leases lose
 // time before their callbacks start.
@@ -27,14 +27,14 @@ export function beginWork<T>(lease: Lease, work: () => T | Promise<T>): T | Prom
   // Skip the checks for a nested lease, which ends with the outer one.
   if (!isHeldLease(lease)) return work();
   lease.leaseState.checkHeld();
-  if (wasHeldUp(lease)) return lease.extend().then(() => beginWork(lease, work));
+  if (wasStalled(lease)) return lease.extend().then(() => beginWork(lease, work));
   lease.leaseState.openWork++;
   const { clock } = lease.keeper;
   const began = instant(clock);
   try {
     return work();
   } finally {
-    noteBlock(clock, { began, ms: elapsedMs(clock, began) });
+    recordBlock(clock, { began, ms: elapsedMs(clock, began) });
   }
 }
 
@@ -53,13 +53,13 @@ export async function beginStoredWork<T>(lease: Lease, work: () => Promise<T>): 
  * Whether blocking callbacks explain the lease's lost time. Time lost to a slow network doesn't count, because an
  * extension would lose it again.
  */
-function wasHeldUp({ keeper: { clock }, leaseState: state }: HeldLease): boolean {
+function wasStalled({ keeper: { clock }, leaseState: state }: HeldLease): boolean {
   const ttlMs = state.allowedTtlMs(state.terms.ttlMs);
-  const excessMs = ttlMs - state.leftMs() - Math.min(usualDelayMs(ttlMs), ttlMs / 2);
+  const excessMs = ttlMs - state.leftMs() - Math.min(typicalDelayMs(ttlMs), ttlMs / 2);
   return excessMs > 0 && excessMs <= blockedMsSince(clock, state.deadline.from);
 }
 
-function noteBlock(clock: Clock, block: Block): void {
+function recordBlock(clock: Clock, block: Block): void {
   if (block.ms < MIN_BLOCK_MS) return;
   blocksByClock.set(clock, [...(blocksByClock.get(clock) ?? []), block].slice(-MAX_BLOCKS));
 }

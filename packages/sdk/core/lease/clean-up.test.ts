@@ -4,7 +4,7 @@ import { HoldfastError } from "../errors.ts";
 import type { RunOptions } from "../store/store.ts";
 import { type CountingClock, countingClock } from "../test-clock.ts";
 import { createCleanUp } from "./clean-up.ts";
-import { neverSettles, unanswered } from "./test-leases.ts";
+import { neverSettles, timesOut } from "./test-leases.ts";
 
 let clock: CountingClock;
 beforeEach(() => {
@@ -92,7 +92,7 @@ describe("cleanup", () => {
 
   it("finishes within 5 s after the store stopped answering and came back", async () => {
     const { send, add, work } = queue();
-    send.mockImplementation(unanswered);
+    send.mockImplementation(timesOut);
     void add(3_600_000);
     await vi.advanceTimersByTimeAsync(600_000);
     send.mockImplementation(async () => {});

@@ -4,24 +4,24 @@ import type { Leftover } from "../commands/lease-commands.ts";
 import { captureContext } from "../request-scope.ts";
 import { mayBeTemporary } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
+import { splitIntoChunks } from "./chunks.ts";
 import type { Failures, Task } from "./lane.ts";
-import { portions } from "./portions.ts";
 import { createScheduler, type Scheduler } from "./scheduler.ts";
 
 /**
- * Removes a client's leftover leases, queue entries, and votes from the store. Also cancels in-flight acquire requests.
+ * Removes a client's orphaned leases, queue entries, and votes from the store. Also cancels in-flight acquire requests.
  */
 export interface CleanUp {
   /**
-   * Removes the leftovers as soon as the store responds. Resolves once they're removed or expired.
+   * Removes the orphans as soon as the store responds. Resolves once they're removed or expired.
    *
-   * @param lastsMs Time until the leftovers expire automatically.
-   * @param alone Removes the leftovers in an unbatched request.
+   * @param expiresInMs Time until the orphans expire automatically.
+   * @param sendAlone Removes the orphans in an unbatched request.
    */
   add(
-    lastsMs: number,
-    leftovers: readonly Leftover[],
-    alone: (options: RunOptions) => Promise<unknown>,
+    expiresInMs: number,
+    orphans: readonly Leftover[],
+    sendAlone: (options: RunOptions) => Promise<unknown>,
   ): Promise<void>;
   /** Call this after any response from the store to resume pending tasks. */
   answered(): void;
@@ -32,39 +32,39 @@ export interface CleanUp {
 export interface CleanUpContext {
   readonly clock: Clock;
   readonly background: Background;
-  /** Removes multiple attempts' leftovers in one request, if the store supports it. */
-  readonly together?: ((leftovers: readonly Leftover[], options: RunOptions) => Promise<unknown>) | undefined;
+  /** Removes multiple attempts' orphans in one request, if the store supports it. */
+  readonly together?: ((orphans: readonly Leftover[], options: RunOptions) => Promise<unknown>) | undefined;
   /** Default: a dedicated scheduler. */
   readonly scheduler?: Scheduler;
 }
 
 interface Removal extends Task {
-  readonly leftovers: readonly Leftover[];
-  readonly alone: (options: RunOptions) => Promise<unknown>;
+  readonly orphans: readonly Leftover[];
+  readonly sendAlone: (options: RunOptions) => Promise<unknown>;
 }
 
 /** Per-request timeout. Even with maximum backoff, a request succeeds within 5 seconds after the store recovers. */
 const MIN_LIMIT_MS = 1000;
 const MAX_LIMIT_MS = 2500;
 
-/** Creates a client's cleanup queue. Performs no I/O until leftovers are added. */
+/** Creates a client's cleanup queue. Performs no I/O until orphans are added. */
 export function createCleanUp({
   clock,
   background,
   together,
   scheduler = createScheduler(clock, captureContext()),
 }: CleanUpContext): CleanUp {
-  async function send(removals: readonly Removal[], given: Failures): Promise<readonly unknown[]> {
-    const failures = typeof given === "number" ? given : given.failures;
+  async function send(removals: readonly Removal[], input: Failures): Promise<readonly unknown[]> {
+    const failures = typeof input === "number" ? input : input.failures;
     const ms = Math.min(MIN_LIMIT_MS * 2 ** failures, MAX_LIMIT_MS);
     // The scheduler retries, so the store must not.
     const options: RunOptions = { background: true, budgetMs: ms, attemptMs: ms, retryWhile: () => false };
     const [first, second] = removals as [Removal, Removal?];
     try {
       if (together && second) {
-        const leftovers = removals.flatMap((removal) => removal.leftovers);
-        await Promise.all(portions(leftovers).map((part) => together(part, options)));
-      } else await first.alone(options);
+        const orphans = removals.flatMap((removal) => removal.orphans);
+        await Promise.all(splitIntoChunks(orphans).map((chunk) => together(chunk, options)));
+      } else await first.sendAlone(options);
     } catch (error) {
       if (second || mayBeTemporary(error)) return removals.map(() => error);
     }
@@ -77,11 +77,11 @@ export function createCleanUp({
     get size() {
       return unfinished.size;
     },
-    add(lastsMs, leftovers, alone) {
-      const until = { from: instant(clock), ms: lastsMs };
+    add(expiresInMs, orphans, sendAlone) {
+      const until = { from: instant(clock), ms: expiresInMs };
       const removed = new Promise<void>((resolve) => {
         const removal: Removal = {
-          names: leftovers.map(({ name }) => name),
+          names: orphans.map(({ name }) => name),
           inContext: captureContext(),
           leftMs: () => msUntil(clock, until),
           isUrgent: false,
@@ -94,8 +94,8 @@ export function createCleanUp({
           },
           // Tasks that share a `send` function are batched. If the store can't batch, give each task its own function.
           send: together ? send : (removals: readonly Removal[], failures) => send(removals, failures),
-          leftovers,
-          alone,
+          orphans,
+          sendAlone,
         };
         unfinished.add(removal);
         scheduler.add(removal);

@@ -1,7 +1,7 @@
 import type { LockCommands } from "../commands/lock-commands.ts";
 import { HoldfastError, hasCode } from "../errors.ts";
 import { READ_WRITE_CAPACITY } from "../limits.ts";
-import { repeatFor } from "../store/retry.ts";
+import { retryFor } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
 import type { LeaseMode } from "../values.ts";
 import type { LeaseState } from "./lease-state.ts";
@@ -22,10 +22,10 @@ const BEFORE_ALL_FENCES = 0;
  */
 export function convert(send: SendConvert, lease: LeaseState, mode: LeaseMode): Promise<void> {
   return lease.inTurn(async () => {
-    await learnMode(send, lease, repeatFor(lease.budgetMs()));
+    await fetchMode(send, lease, retryFor(lease.budgetMs()));
     // An unanswered conversion may have changed the fencing token, so resend it first to learn the current token.
-    const unanswered = lease.unansweredConversion;
-    if (unanswered !== undefined && unanswered !== mode) await sendConversion(send, lease, unanswered);
+    const pendingMode = lease.unansweredConversion;
+    if (pendingMode !== undefined && pendingMode !== mode) await sendConversion(send, lease, pendingMode);
     const status = await sendConversion(send, lease, mode);
     if (status === "refused")
       throw new HoldfastError(
@@ -43,7 +43,7 @@ async function sendConversion(send: SendConvert, lease: LeaseState, mode: LeaseM
   // Other readers can join as soon as the request arrives, so stop treating the lease as exclusive now.
   if (mode === "shared") lease.recordMode(mode, weight, fence);
   lease.unansweredConversion = mode;
-  const options = repeatFor(lease.budgetMs());
+  const options = retryFor(lease.budgetMs());
   const reply = await send(name, before.claim, fence, mode, weight, options).catch((error) => {
     // Only roll back on `kind-mismatch`. After any other error, an earlier request may have converted the lease.
     if (hasCode(error, "kind-mismatch")) {
@@ -65,7 +65,7 @@ async function sendConversion(send: SendConvert, lease: LeaseState, mode: LeaseM
  * The store treats a conversion with an older fencing token as a retry: it changes nothing, and returns the current
  * token if the lease is in the given mode.
  */
-export async function learnMode(send: SendConvert, lease: LeaseState, options: RunOptions): Promise<void> {
+export async function fetchMode(send: SendConvert, lease: LeaseState, options: RunOptions): Promise<void> {
   if (!lease.needsModeCheck) return;
   const { terms } = lease;
   const { claim, mode: knownMode } = terms;

@@ -1,15 +1,15 @@
 import { type Clock, elapsedMs, type Instant, instant } from "../clock.ts";
-import type { LeaseCommandsOfStore } from "../commands/lease-commands.ts";
+import type { StoreLeaseCommands } from "../commands/lease-commands.ts";
 import type { Claim } from "../commands/target.ts";
 import { HoldfastError } from "../errors.ts";
 import type { Emit } from "../events.ts";
 import type { RunOptions } from "../store/store.ts";
-import { learnMode, type SendConvert } from "./convert.ts";
+import { splitIntoChunks } from "./chunks.ts";
+import { fetchMode, type SendConvert } from "./convert.ts";
 import type { LeaseState } from "./lease-state.ts";
-import { portions } from "./portions.ts";
 
 /** Commands used by leases. Mutex-only clients don't have `convert`. */
-export type KeeperCommands = LeaseCommandsOfStore & {
+export type ManagerCommands = StoreLeaseCommands & {
   readonly convert?: SendConvert;
   /** Called when renewal starts, for transports that can keep renewing while this thread is blocked. */
   readonly onRenewal?: ((lease: LeaseState) => void) | undefined;
@@ -18,7 +18,7 @@ export type KeeperCommands = LeaseCommandsOfStore & {
 export interface ExtendContext {
   readonly clock: Clock;
   readonly emit: Emit;
-  readonly commands: KeeperCommands;
+  readonly commands: ManagerCommands;
 }
 
 export interface Extension {
@@ -26,7 +26,7 @@ export interface Extension {
   readonly ttlMs: number;
 }
 
-export interface ExtendAnswer {
+export interface ExtendReply {
   readonly sentAt: Instant;
   /** The lease's remaining time when the server responded: 0 if lost, -1 if unknown. */
   readonly remainingMs: number;
@@ -34,7 +34,7 @@ export interface ExtendAnswer {
   readonly error?: unknown;
 }
 
-export interface TimedExtendAnswer extends ExtendAnswer {
+export interface TimedExtendReply extends ExtendReply {
   readonly durationMs: number;
 }
 
@@ -43,24 +43,24 @@ export async function sendExtensions(
   context: ExtendContext,
   extensions: readonly Extension[],
   options: RunOptions,
-): Promise<TimedExtendAnswer[]> {
+): Promise<TimedExtendReply[]> {
   const { clock } = context;
   const started = instant(clock);
-  const unsure = extensions.filter(({ lease }) => lease.needsModeCheck);
-  const failures = unsure.length > 0 ? await learnModes(context, unsure, options) : undefined;
+  const needModeCheck = extensions.filter(({ lease }) => lease.needsModeCheck);
+  const failures = needModeCheck.length > 0 ? await fetchModes(context, needModeCheck, options) : undefined;
   const rows = extensions.flatMap(({ lease: { terms }, ttlMs }) =>
     terms.names.map((name) => ({ name, ...terms.claim, ttlMs })),
   );
-  const answers = await extendNames(context, rows, options);
+  const replies = await extendNames(context, rows, options);
   return extensions.map(({ lease }) => {
-    const answer = combineAnswers(answers.splice(0, lease.terms.names.length));
+    const reply = combineReplies(replies.splice(0, lease.terms.names.length));
     const failure = failures?.has(lease) && { remainingMs: -1, error: failures.get(lease) };
-    return { ...answer, ...failure, durationMs: elapsedMs(clock, started) };
+    return { ...reply, ...failure, durationMs: elapsedMs(clock, started) };
   });
 }
 
-export function applyExtension(emit: Emit, lease: LeaseState, answer: TimedExtendAnswer): void {
-  const { sentAt, remainingMs, durationMs, error } = answer;
+export function applyExtension(emit: Emit, lease: LeaseState, reply: TimedExtendReply): void {
+  const { sentAt, remainingMs, durationMs, error } = reply;
   const { name, fence } = lease;
   if (error !== undefined) {
     emit?.({ type: "unknown", name, during: "extend", durationMs });
@@ -75,16 +75,16 @@ export function applyExtension(emit: Emit, lease: LeaseState, answer: TimedExten
  * Fetches each lease's mode from the store. Returns an error for each lease whose mode is still unknown. Holders must
  * not rely on those leases yet.
  */
-async function learnModes(
+async function fetchModes(
   { commands }: ExtendContext,
   extensions: readonly Extension[],
   options: RunOptions,
 ): Promise<Map<LeaseState, unknown>> {
   const failures = new Map<LeaseState, unknown>();
   const send = commands.convert?.bind(commands);
-  const learn = ({ lease }: Extension) =>
-    send && learnMode(send, lease, options).catch((error) => failures.set(lease, error));
-  await Promise.all(extensions.map(learn));
+  const fetchOne = ({ lease }: Extension) =>
+    send && fetchMode(send, lease, options).catch((error) => failures.set(lease, error));
+  await Promise.all(extensions.map(fetchOne));
   return failures;
 }
 
@@ -93,36 +93,36 @@ export async function extendNames(
   { clock, commands }: ExtendContext,
   rows: readonly (Claim & { name: string; ttlMs: number })[],
   options: RunOptions,
-): Promise<ExtendAnswer[]> {
-  async function sendPortion(portion: typeof rows): Promise<ExtendAnswer[]> {
+): Promise<ExtendReply[]> {
+  async function sendChunk(chunk: typeof rows): Promise<ExtendReply[]> {
     let sentAt = instant(clock);
     const onSend = () => {
       sentAt = instant(clock);
       options.onSend?.();
     };
     try {
-      const remaining = await commands.extend(portion, { ...options, onSend });
+      const remaining = await commands.extend(chunk, { ...options, onSend });
       return remaining.map((remainingMs) =>
         remainingMs < 0 ? { sentAt, remainingMs, error: tooFewNodes() } : { sentAt, remainingMs },
       );
     } catch (error) {
-      return portion.map(() => ({ sentAt, remainingMs: -1, error }));
+      return chunk.map(() => ({ sentAt, remainingMs: -1, error }));
     }
   }
-  return (await Promise.all(portions(rows).map(sendPortion))).flat();
+  return (await Promise.all(splitIntoChunks(rows).map(sendChunk))).flat();
 }
 
 /**
  * Combines per-lock results into one for the lease, which is lost if any of its locks is. To be safe, time is measured
  * from the earliest request.
  */
-export function combineAnswers(answers: readonly ExtendAnswer[]): ExtendAnswer {
-  const { sentAt } = answers.reduce((earliest, next) =>
+export function combineReplies(replies: readonly ExtendReply[]): ExtendReply {
+  const { sentAt } = replies.reduce((earliest, next) =>
     next.sentAt.now < earliest.sentAt.now ? next : earliest,
   );
-  if (answers.some(({ remainingMs }) => remainingMs === 0)) return { sentAt, remainingMs: 0 };
-  const failed = answers.find(({ remainingMs }) => remainingMs < 0);
-  return failed ?? { sentAt, remainingMs: Math.min(...answers.map(({ remainingMs }) => remainingMs)) };
+  if (replies.some(({ remainingMs }) => remainingMs === 0)) return { sentAt, remainingMs: 0 };
+  const failed = replies.find(({ remainingMs }) => remainingMs < 0);
+  return failed ?? { sentAt, remainingMs: Math.min(...replies.map(({ remainingMs }) => remainingMs)) };
 }
 
 function tooFewNodes(): HoldfastError {

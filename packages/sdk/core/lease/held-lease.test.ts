@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { instant, systemClock } from "../clock.ts";
 import { HoldfastError, LockLostError } from "../errors.ts";
-import { leaseBench } from "./test-leases.ts";
+import { leaseFixture } from "./test-leases.ts";
 
 const TTL_MS = 10_000;
 
@@ -10,7 +10,7 @@ afterEach(() => void vi.useRealTimers());
 
 describe("the signal after a computation that blocked all timers", () => {
   const afterComputation = () => {
-    const lease = leaseBench().hold(TTL_MS);
+    const lease = leaseFixture().hold(TTL_MS);
     const { signal } = lease;
     const onAbort = vi.fn();
     signal.addEventListener("abort", onAbort);
@@ -41,7 +41,7 @@ describe("the signal after a computation that blocked all timers", () => {
 
 describe("an answer of the store", () => {
   it("does not revive a lease that expired during a suspension, before any timer fired", () => {
-    const { hold, events } = leaseBench();
+    const { hold, events } = leaseFixture();
     const lease = hold(TTL_MS);
     const sentAt = instant(systemClock);
     vi.setSystemTime(Date.now() + TTL_MS - 50);
@@ -51,7 +51,7 @@ describe("an answer of the store", () => {
   });
 
   it("never shortens the lease", () => {
-    const lease = leaseBench().hold(TTL_MS);
+    const lease = leaseFixture().hold(TTL_MS);
     lease.leaseState.recordRemaining(instant(systemClock), 1000);
     expect(lease.remainingMs()).toBe(9898);
   });
@@ -59,7 +59,7 @@ describe("an answer of the store", () => {
 
 describe("extend", () => {
   it("requests the original TTL by default", async () => {
-    const { hold, extend } = leaseBench();
+    const { hold, extend } = leaseFixture();
     const lease = hold(TTL_MS);
     await vi.advanceTimersByTimeAsync(5000);
     expect(await lease.extend()).toBe(9898);
@@ -67,7 +67,7 @@ describe("extend", () => {
   });
 
   it("has time for several tries within the lease", async () => {
-    const { hold, extend } = leaseBench();
+    const { hold, extend } = leaseFixture();
     await hold(TTL_MS).extend();
     const { budgetMs = 0, attemptMs = 0 } = extend.mock.calls[0]?.[1] ?? {};
     expect(budgetMs).toBe(9898 - 500);
@@ -75,7 +75,7 @@ describe("extend", () => {
   });
 
   it("counts from the try that was answered", async () => {
-    const { hold, extend } = leaseBench();
+    const { hold, extend } = leaseFixture();
     const lease = hold(TTL_MS);
     extend.mockImplementation(async (_, { onSend }) => {
       for (const ms of [1000, 300]) {
@@ -88,7 +88,7 @@ describe("extend", () => {
   });
 
   it("rejects with the loss instead of the network error if the lease expired meanwhile", async () => {
-    const { hold, extend } = leaseBench();
+    const { hold, extend } = leaseFixture();
     extend.mockImplementation(async () => {
       vi.setSystemTime(Date.now() + TTL_MS);
       throw new HoldfastError("unavailable", "no answer");
@@ -97,7 +97,7 @@ describe("extend", () => {
   });
 
   it("does not revive a lease that is released meanwhile", async () => {
-    const { hold } = leaseBench();
+    const { hold } = leaseFixture();
     const lease = hold(TTL_MS);
     const [extending, releasing] = await Promise.allSettled([lease.extend(), lease.release()]);
     expect(extending).toMatchObject({ status: "rejected", reason: { code: "invalid-argument" } });
@@ -108,7 +108,7 @@ describe("extend", () => {
 
 describe("release", () => {
   it("returns lost if the store no longer has the lease before its expiry, otherwise expired", async () => {
-    const { hold, release } = leaseBench();
+    const { hold, release } = leaseFixture();
     release.mockResolvedValueOnce(false);
     expect(await hold(TTL_MS).release()).toBe("lost");
     release.mockImplementationOnce(async () => {
@@ -122,7 +122,7 @@ describe("release", () => {
     ["unavailable", 2],
     ["unauthorized", 1],
   ] as const)("can be repeated after %s, of %i requests", async (code, requests) => {
-    const { hold, release, work } = leaseBench();
+    const { hold, release, work } = leaseFixture();
     release.mockRejectedValueOnce(new HoldfastError(code, "no"));
     const lease = hold(TTL_MS);
     await expect(lease.release()).rejects.toMatchObject({ code });
@@ -133,7 +133,7 @@ describe("release", () => {
   });
 
   it("is tried for as long as the lease lasts, even if that was extended", async () => {
-    const { hold, release, work } = leaseBench();
+    const { hold, release, work } = leaseFixture();
     const lease = hold(TTL_MS);
     await lease.extend(10 * TTL_MS);
     release.mockRejectedValue(new HoldfastError("unavailable", "no answer"));
@@ -145,7 +145,7 @@ describe("release", () => {
   });
 
   it("is reported once, even if a listener of the loss releases the lease, too", async () => {
-    const { hold, events } = leaseBench();
+    const { hold, events } = leaseFixture();
     const lease = hold(TTL_MS);
     lease.signal.addEventListener("abort", () => void lease.release());
     vi.setSystemTime(Date.now() + TTL_MS);
@@ -154,7 +154,7 @@ describe("release", () => {
   });
 
   it("calls onEnd callbacks once, and so does a loss", async () => {
-    const { hold } = leaseBench();
+    const { hold } = leaseFixture();
     const [released, lost] = [hold(TTL_MS), hold(TTL_MS)];
     const ended = vi.fn();
     for (const lease of [released, lost]) lease.leaseState.onEnd(() => ended(lease.name));

@@ -54,7 +54,7 @@ interface Request {
 
 export const MAX_BATCH_NAMES = 100;
 /** Shrinks the batch after a failure, in case its size or a single lock caused the failure. */
-const SHRINK_SHARE = 1 / 10;
+const SHRINK_FACTOR = 1 / 10;
 /** Maximum concurrent requests while the store is responding. After a failure, the limit is one. */
 const MAX_REQUESTS = 8;
 
@@ -134,7 +134,7 @@ export class Lane {
     for (const request of this.#requests)
       if (now >= request.sentAt + resendAfterMs) this.#markOverdue(request);
 
-    const resumesAt = this.#pausedSince + pauseMs(this.#failures, resendAfterMs);
+    const resumesAt = this.#pausedSince + retryDelayMs(this.#failures, resendAfterMs);
     while (now >= resumesAt && this.#hasRoom()) {
       const entries = this.#nextBatch(now);
       if (entries.length === 0) break;
@@ -171,7 +171,7 @@ export class Lane {
       // Previously failed tasks go last so they don't block the rest.
       .sort((a, b) => a.entry.failures - b.entry.failures || a.leftMs - b.leftMs)
       .map(({ entry }) => entry);
-    const maxNames = Math.min(this.#maxNames, MAX_BATCH_NAMES * SHRINK_SHARE ** this.#failures);
+    const maxNames = Math.min(this.#maxNames, MAX_BATCH_NAMES * SHRINK_FACTOR ** this.#failures);
     const batch: Entry[] = [];
     let names = 0;
     for (const entry of ready) {
@@ -200,11 +200,11 @@ export class Lane {
     if (wasOverdue) this.#overdueRequests--;
     for (const [i, entry] of request.entries.entries()) {
       if (errors[i] !== undefined) {
-        if (!wasOverdue) this.#sendAgain(entry);
+        if (!wasOverdue) this.#requeue(entry);
       } else if (this.#entries.get(entry.task) === entry) this.#entries.delete(entry.task);
     }
-    if (errors.includes(undefined)) this.#noteSuccess();
-    else if (!wasOverdue) this.#noteFailure(request, errors);
+    if (errors.includes(undefined)) this.#recordSuccess();
+    else if (!wasOverdue) this.#recordFailure(request, errors);
     this.#schedule();
   }
 
@@ -212,22 +212,22 @@ export class Lane {
     this.#requests.delete(request);
     this.#overdueRequests++;
     this.#failures++;
-    for (const entry of request.entries) this.#sendAgain(entry);
+    for (const entry of request.entries) this.#requeue(entry);
   }
 
-  #sendAgain(entry: Entry): void {
+  #requeue(entry: Entry): void {
     this.#window = 1;
     entry.isSent = false;
     entry.failures++;
   }
 
-  #noteSuccess(): void {
+  #recordSuccess(): void {
     this.#failures = 0;
     this.#window = Math.min(this.#window + 1, MAX_REQUESTS);
     this.#maxNames = Math.min(this.#maxNames * 2, MAX_BATCH_NAMES);
   }
 
-  #noteFailure({ entries, sentAt }: Request, errors: readonly unknown[]): void {
+  #recordFailure({ entries, sentAt }: Request, errors: readonly unknown[]): void {
     // Measure backoff from the send time, so a request that timed out isn't followed by another delay.
     this.#pausedSince = sentAt;
     if (errors.every(isOutage)) {
@@ -237,10 +237,10 @@ export class Lane {
     // This isn't an outage, so other requests may succeed. Shrink the batch to isolate the rejected task or size.
     this.#failures = 1;
     const names = entries.reduce((sum, { task }) => sum + task.names.length, 0);
-    this.#maxNames = Math.min(this.#maxNames, Math.ceil(names * SHRINK_SHARE));
+    this.#maxNames = Math.min(this.#maxNames, Math.ceil(names * SHRINK_FACTOR));
     const [only] = entries;
     if (only && entries.length === 1)
-      only.retryAt = sentAt + pauseMs(only.failures, only.task.resendAfterMs());
+      only.retryAt = sentAt + retryDelayMs(only.failures, only.task.resendAfterMs());
   }
 }
 
@@ -251,6 +251,6 @@ function isOutage(error: unknown): boolean {
 }
 
 /** Returns the backoff delay, capped at `resendAfterMs`, the longest a task can wait for its next request. */
-function pauseMs(failures: number, resendAfterMs: number): number {
+function retryDelayMs(failures: number, resendAfterMs: number): number {
   return failures === 0 ? 0 : Math.min(backOffMs(failures + 1), resendAfterMs);
 }

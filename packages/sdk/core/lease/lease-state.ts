@@ -10,8 +10,8 @@ import {
 import { invalid, LockLostError, type LossReason } from "../errors.ts";
 import type { Emit } from "../events.ts";
 import type { LeaseMode } from "../values.ts";
+import type { LeaseInfo } from "./lease-info.ts";
 import { LeaseTimer } from "./lease-timer.ts";
-import type { LeaseTerms } from "./terms.ts";
 
 /** Whether a lease came from the store or from another process's JSON. */
 export type LeaseOrigin = "granted" | "adopted";
@@ -73,13 +73,13 @@ export class LeaseState {
   readonly #stopListeners: (() => void)[] = [];
   /** Why the lease's own client is giving it up. */
   #stopCause: string | undefined;
-  #terms: LeaseTerms;
+  #terms: LeaseInfo;
   #deadline: Deadline;
   #isConfirmed: boolean;
   #end: LossReason | "released" | undefined;
   #latestOperation: Promise<unknown> = Promise.resolve();
 
-  constructor(clock: Clock, emit: Emit, terms: LeaseTerms, deadline: Deadline, origin: LeaseOrigin) {
+  constructor(clock: Clock, emit: Emit, terms: LeaseInfo, deadline: Deadline, origin: LeaseOrigin) {
     this.#clock = clock;
     this.#emit = emit;
     this.#origin = origin;
@@ -92,7 +92,7 @@ export class LeaseState {
     this.#timer.set();
   }
 
-  get terms(): LeaseTerms {
+  get terms(): LeaseInfo {
     return this.#terms;
   }
 

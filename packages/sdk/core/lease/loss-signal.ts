@@ -45,12 +45,12 @@ export class LossSignal {
   }
 
   /** Call this when the holder reads the lease's state. */
-  noteAccess(): void {
+  recordAccess(): void {
     if (this.#lease.loss) this.#wasSeen = true;
   }
 
   /** Call this when the holder receives the lease's outcome. */
-  noteOutcome(): void {
+  recordOutcome(): void {
     this.#wasSeen = true;
   }
 

@@ -2,13 +2,13 @@ import type { Target } from "../commands/target.ts";
 import { disposable } from "../disposable.ts";
 import { invalid } from "../errors.ts";
 import { MIN_TTL_MS } from "../limits.ts";
-import { repeatFor } from "../store/retry.ts";
+import { retryFor } from "../store/retry.ts";
 import type { ReleaseOutcome } from "../values.ts";
-import { combineAnswers, extendNames } from "./extend.ts";
+import { combineReplies, extendNames } from "./extend.ts";
 import { type HeldLease, isHeldLease } from "./held-lease.ts";
-import type { LeaseKeeper } from "./keeper.ts";
 import type { Lease } from "./lease.ts";
-import { covers } from "./terms.ts";
+import { covers } from "./lease-info.ts";
+import type { LeaseManager } from "./manager.ts";
 
 /** Links a nested lease to the outermost lease, which exists on the server. Shared across copies of this module. */
 const OUTERMOST = Symbol.for("holdfast.outermost");
@@ -21,7 +21,7 @@ const OUTERMOST = Symbol.for("holdfast.outermost");
  * signal's reason if aborted.
  */
 export async function nest(
-  keeper: LeaseKeeper,
+  manager: LeaseManager,
   outer: Lease,
   target: Target,
   signal: AbortSignal | undefined,
@@ -31,15 +31,15 @@ export async function nest(
   signal?.throwIfAborted();
   // Nested work starts immediately, so first verify that an adopted lease is still held.
   if (!lease.leaseState.isConfirmed) await lease.extend();
-  if (lease.keeper.commands !== keeper.commands) await checkSameLock(keeper, lease, target.name);
+  if (lease.keeper.commands !== manager.commands) await checkSameLock(manager, lease, target.name);
   checkCovers(lease, target);
   signal?.throwIfAborted();
   return createView(lease, target);
 }
 
-/** @throws HoldfastError `invalid-argument` if `given` isn't a Holdfast lease. */
-export function outermost(given: Lease): HeldLease {
-  const lease = (given as { [OUTERMOST]?: Lease } | null)?.[OUTERMOST] ?? given;
+/** @throws HoldfastError `invalid-argument` if `value` isn't a Holdfast lease. */
+export function outermost(value: Lease): HeldLease {
+  const lease = (value as { [OUTERMOST]?: Lease } | null)?.[OUTERMOST] ?? value;
   if (!isHeldLease(lease)) throw invalid("within must be a Holdfast lease.");
   return lease;
 }
@@ -60,14 +60,14 @@ function checkCovers(lease: HeldLease, target: Target): void {
  * extension checks this without changing the lease.
  */
 async function checkSameLock(
-  keeper: LeaseKeeper,
+  manager: LeaseManager,
   { leaseState: state }: HeldLease,
   name: string,
 ): Promise<void> {
   const rows = [{ name, ...state.terms.claim, ttlMs: MIN_TTL_MS }];
-  const answer = combineAnswers(await extendNames(keeper, rows, repeatFor(state.budgetMs())));
-  if (answer.error !== undefined) throw answer.error;
-  if (answer.remainingMs === 0)
+  const reply = combineReplies(await extendNames(manager, rows, retryFor(state.budgetMs())));
+  if (reply.error !== undefined) throw reply.error;
+  if (reply.remainingMs === 0)
     throw invalid(
       `within: the lease isn't valid for lock ${JSON.stringify(name)}. It belongs to another namespace or database, ` +
         "or was taken from its holder.",

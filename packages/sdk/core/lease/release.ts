@@ -1,10 +1,10 @@
 import { elapsedMs, instant } from "../clock.ts";
 import { withLock } from "../errors.ts";
-import { FINISHED_WAIT_MS, mayBeTemporary, repeatFor } from "../store/retry.ts";
+import { FINISHED_WAIT_MS, mayBeTemporary, retryFor } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
 import type { ReleaseOutcome } from "../values.ts";
-import type { LeaseKeeper } from "./keeper.ts";
 import type { LeaseState } from "./lease-state.ts";
+import type { LeaseManager } from "./manager.ts";
 
 /** Sends a release request. Resolves to whether the lease was still held. */
 export type SendRelease = (options: RunOptions) => Promise<boolean>;
@@ -20,7 +20,7 @@ const MIN_WORK_MS = 5000;
  *
  * @throws the store's error. If the error may be transient, the release is retried in the background.
  */
-export async function release(keeper: LeaseKeeper, lease: LeaseState): Promise<ReleaseOutcome> {
+export async function release(manager: LeaseManager, lease: LeaseState): Promise<ReleaseOutcome> {
   // Wait one microtask, because an abort listener may call this before the runs that use the lease's signal
   // (`followers`) have been notified of `close()`.
   if (lease.isGivenUp) await Promise.resolve();
@@ -32,15 +32,15 @@ export async function release(keeper: LeaseKeeper, lease: LeaseState): Promise<R
   if (loss) {
     // A lost lease may still need releasing. An expired lease lasts slightly longer on the server, and if one of
     // multiple locks was taken, the rest are still held.
-    if (loss !== "taken" || lease.terms.names.length > 1) void releaseLater(keeper, lease);
-    return report(keeper, lease, loss === "taken" ? "lost" : "expired");
+    if (loss !== "taken" || lease.terms.names.length > 1) void releaseLater(manager, lease);
+    return report(manager, lease, loss === "taken" ? "lost" : "expired");
   }
   lease.finish();
   try {
     const options = { patienceMs: FINISHED_WAIT_MS };
-    return report(keeper, lease, await sendRelease(keeper, lease, plainRelease(keeper, lease), options));
+    return report(manager, lease, await sendRelease(manager, lease, plainRelease(manager, lease), options));
   } catch (error) {
-    if (mayBeTemporary(error)) void releaseLater(keeper, lease);
+    if (mayBeTemporary(error)) void releaseLater(manager, lease);
     throw error;
   }
 }
@@ -51,48 +51,48 @@ export async function release(keeper: LeaseKeeper, lease: LeaseState): Promise<R
  * lease is left as it was.
  */
 export async function releaseWith(
-  keeper: LeaseKeeper,
+  manager: LeaseManager,
   lease: LeaseState,
   send: SendRelease,
 ): Promise<ReleaseOutcome> {
   lease.isReleasing = true;
   try {
     const outcome = await sendRelease(
-      keeper,
+      manager,
       lease,
       send,
-      repeatFor(Math.max(lease.budgetMs(), MIN_WORK_MS)),
+      retryFor(Math.max(lease.budgetMs(), MIN_WORK_MS)),
     );
     lease.finish();
-    return report(keeper, lease, outcome);
+    return report(manager, lease, outcome);
   } finally {
     lease.isReleasing = false;
   }
 }
 
 /** Releases a lease in the background. Resolves once it's released or expired. */
-export async function releaseLater(keeper: LeaseKeeper, lease: LeaseState): Promise<void> {
+export async function releaseLater(manager: LeaseManager, lease: LeaseState): Promise<void> {
   const { claim, names, ttlMs } = lease.terms;
-  const leftovers = names.map((name) => ({ name, claim }));
-  keeper.openReleases++;
-  await keeper.cleanUp.add(Math.max(lease.deadline.ms, ttlMs), leftovers, plainRelease(keeper, lease));
-  keeper.openReleases--;
+  const orphans = names.map((name) => ({ name, claim }));
+  manager.openReleases++;
+  await manager.cleanUp.add(Math.max(lease.deadline.ms, ttlMs), orphans, plainRelease(manager, lease));
+  manager.openReleases--;
 }
 
-function plainRelease({ commands }: LeaseKeeper, { terms }: LeaseState): SendRelease {
+function plainRelease({ commands }: LeaseManager, { terms }: LeaseState): SendRelease {
   const rows = terms.names.map((name, i) => ({ name, fence: terms.fences[i] ?? 0 }));
   return (options) => commands.release(rows, terms.claim, options);
 }
 
 async function sendRelease(
-  keeper: LeaseKeeper,
+  manager: LeaseManager,
   lease: LeaseState,
   send: SendRelease,
   options: RunOptions,
 ): Promise<ReleaseOutcome> {
-  const { clock, emit } = keeper;
+  const { clock, emit } = manager;
   const started = instant(clock);
-  keeper.openReleases++;
+  manager.openReleases++;
   try {
     if (await send(options)) return "released";
     return lease.leftMs() > 0 ? "lost" : "expired";
@@ -100,11 +100,11 @@ async function sendRelease(
     emit?.({ type: "unknown", name: lease.name, during: "release", durationMs: elapsedMs(clock, started) });
     throw withLock(error, lease.terms.names);
   } finally {
-    keeper.openReleases--;
+    manager.openReleases--;
   }
 }
 
-function report({ emit }: LeaseKeeper, lease: LeaseState, outcome: ReleaseOutcome): ReleaseOutcome {
+function report({ emit }: LeaseManager, lease: LeaseState, outcome: ReleaseOutcome): ReleaseOutcome {
   emit?.({ type: "released", name: lease.name, fence: lease.fence, outcome, heldMs: lease.heldMs() });
   return outcome;
 }

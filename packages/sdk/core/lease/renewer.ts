@@ -1,14 +1,14 @@
 import type { Background } from "../background.ts";
 import { HoldfastError } from "../errors.ts";
-import { applyExtension, type ExtendContext, sendExtensions, type TimedExtendAnswer } from "./extend.ts";
+import { applyExtension, type ExtendContext, sendExtensions, type TimedExtendReply } from "./extend.ts";
 import { type Failures, MAX_BATCH_NAMES, type Task } from "./lane.ts";
 import type { LeaseState } from "./lease-state.ts";
 import { Renewal } from "./renewal.ts";
 import type { Scheduler } from "./scheduler.ts";
 
 /** A batch also includes leases coming due within this fraction of their duration. */
-const EARLY_SHARE = 1 / 4;
-const RESEND_SHARE = 1 / 4;
+const EARLY_FRACTION = 1 / 4;
+const RESEND_FRACTION = 1 / 4;
 const MIN_RESEND_MS = 500;
 /**
  * Timeout for a request sent while an earlier one is still in flight. It's short because Workers allow only six
@@ -21,7 +21,7 @@ const RESENT_BUDGET_MS = 2000;
  * survives any outage that ends at least a second plus one round trip before it expires.
  */
 function resendAfterMs(leftMs: number): number {
-  return Math.max(leftMs * RESEND_SHARE, MIN_RESEND_MS);
+  return Math.max(leftMs * RESEND_FRACTION, MIN_RESEND_MS);
 }
 
 interface RenewalTask extends Task {
@@ -91,7 +91,7 @@ export class Renewer {
     let names = 0;
     for (const task of [first, ...this.#tasks]) {
       const { renewal } = task;
-      const earlyMs = names < MAX_BATCH_NAMES ? renewal.spanMs * EARLY_SHARE : 0;
+      const earlyMs = names < MAX_BATCH_NAMES ? renewal.spanMs * EARLY_FRACTION : 0;
       if (renewal.dueInMs() > earlyMs) continue;
       names += task.names.length;
       renewal.requested();
@@ -112,30 +112,30 @@ export class Renewer {
       ttlMs: lease.allowedTtlMs(lease.terms.ttlMs),
     }));
     const longestMs = Math.max(...extensions.map(({ lease }) => lease.budgetMs()));
-    const answers = await sendExtensions(this.#context, extensions, {
+    const replies = await sendExtensions(this.#context, extensions, {
       background: true,
       budgetMs: isResent ? Math.min(longestMs, RESENT_BUDGET_MS) : longestMs,
       // Leave retries to the scheduler, which knows what's most urgent.
       retryWhile: () => false,
     });
     for (const [i, { renewal }] of tasks.entries()) {
-      const answer = answers[i] as TimedExtendAnswer;
+      const reply = replies[i] as TimedExtendReply;
       // Don't apply a rejected batch's result, because a single lease may have caused the rejection. The retry
       // determines each lease's outcome.
-      if (tasks.length > 1 && isRefusal(answer.error)) continue;
-      renewal.inContext(() => this.#apply(renewal, answer, extensions[i]?.ttlMs ?? 0));
+      if (tasks.length > 1 && isRejection(reply.error)) continue;
+      renewal.inContext(() => this.#apply(renewal, reply, extensions[i]?.ttlMs ?? 0));
     }
-    return answers.map(({ error }) => error);
+    return replies.map(({ error }) => error);
   };
 
-  #apply(renewal: Renewal, answer: TimedExtendAnswer, ttlMs: number): void {
-    applyExtension(this.#context.emit, renewal.lease, answer);
+  #apply(renewal: Renewal, reply: TimedExtendReply, ttlMs: number): void {
+    applyExtension(this.#context.emit, renewal.lease, reply);
     // Schedule the next renewal only if this one succeeded. A lease that the store no longer has stays open locally
     // while its release is in flight, but renewing it again is pointless.
-    if (answer.remainingMs > 0) renewal.renewed(ttlMs);
+    if (reply.remainingMs > 0) renewal.renewed(ttlMs);
   }
 }
 
-function isRefusal(error: unknown): boolean {
+function isRejection(error: unknown): boolean {
   return error instanceof HoldfastError && error.code !== "unavailable";
 }

@@ -6,12 +6,12 @@ import type { LockEvent } from "../events.ts";
 import type { RunOptions } from "../store/store.ts";
 import { countingClock } from "../test-clock.ts";
 import { type HeldLease, startLease } from "./held-lease.ts";
-import { LeaseKeeper } from "./keeper.ts";
-import type { LeaseTerms } from "./terms.ts";
+import type { LeaseInfo } from "./lease-info.ts";
+import { LeaseManager } from "./manager.ts";
 
 /** A client's leases with mocked commands, for use with Vitest's fake timers. */
-export interface LeaseBench {
-  readonly keeper: LeaseKeeper;
+export interface LeaseFixture {
+  readonly manager: LeaseManager;
   /** By default, grants each lease the requested TTL. */
   readonly extend: Mock<LeaseCommands["extend"]>;
   /** By default, reports each lease as held. */
@@ -20,13 +20,13 @@ export interface LeaseBench {
   /** The promises passed to `waitUntil`. */
   readonly work: Promise<unknown>[];
   /** Creates a newly acquired lease lasting `ttlMs`. */
-  hold(ttlMs: number, terms?: Partial<LeaseTerms> & { maxHoldMs?: number }): HeldLease;
+  hold(ttlMs: number, info?: Partial<LeaseInfo> & { maxHoldMs?: number }): HeldLease;
 }
 
 export const neverSettles = (): Promise<never> => new Promise(() => {});
 
 /** Simulates a store request that times out. */
-export async function unanswered(_: unknown, ...rest: unknown[]): Promise<never> {
+export async function timesOut(_: unknown, ...rest: unknown[]): Promise<never> {
   const { budgetMs = 0 } = rest.at(-1) as RunOptions;
   await new Promise((resolve) => setTimeout(resolve, budgetMs));
   throw new HoldfastError("unavailable", "no answer");
@@ -34,10 +34,10 @@ export async function unanswered(_: unknown, ...rest: unknown[]): Promise<never>
 
 let clock = countingClock();
 
-/** Counts the latest bench's pending timers. A global count could include an earlier test file's timers. */
+/** Counts the latest fixture's pending timers. A global count could include an earlier test file's timers. */
 export const pendingTimers = (): number => clock.pending;
 
-export function leaseBench(): LeaseBench {
+export function leaseFixture(): LeaseFixture {
   clock = countingClock();
   const events: LockEvent[] = [];
   const work: Promise<unknown>[] = [];
@@ -47,7 +47,7 @@ export function leaseBench(): LeaseBench {
   });
   const release = vi.fn<LeaseCommands["release"]>(async () => true);
   const commands = { extend, release, slotOf: () => 0 } as Partial<LeaseCommands> as LeaseCommands;
-  const keeper = new LeaseKeeper(
+  const manager = new LeaseManager(
     clock,
     (event) => void events.push(event),
     commands,
@@ -55,15 +55,15 @@ export function leaseBench(): LeaseBench {
   );
   let count = 0;
   return {
-    keeper,
+    manager,
     extend,
     release,
     events,
     work,
-    hold(ttlMs, { maxHoldMs = 0, ...terms } = {}) {
+    hold(ttlMs, { maxHoldMs = 0, ...info } = {}) {
       const id = ++count;
       return startLease(
-        keeper,
+        manager,
         {
           names: [`lease-${id}`],
           kind: "mutex",
@@ -74,7 +74,7 @@ export function leaseBench(): LeaseBench {
           metadata: undefined,
           ttlMs,
           acquiredAt: 0,
-          ...terms,
+          ...info,
         },
         { from: instant(systemClock), ms: reliableMs(ttlMs) },
         { maxHoldMs },

@@ -5,7 +5,7 @@ import { checkDistinct } from "./node-errors.ts";
 import { Pending } from "./pending.ts";
 import type { QuorumClient, QuorumNode } from "./quorum.ts";
 import { createRound, type Round } from "./round.ts";
-import { askForVote, type Candidate, raiseFences, type Vote, type VoteResult } from "./vote.ts";
+import { type Candidate, raiseFences, requestVote, type Vote, type VoteResult } from "./vote.ts";
 
 /** A node that voted yes. */
 export type Voter = Extract<Vote, { vote: "yes" }> & { readonly node: QuorumNode };
@@ -26,7 +26,7 @@ export class Ballot {
   readonly #requests = new Map<QuorumNode, Promise<VoteResult>>();
   readonly #client: QuorumClient;
   readonly #candidate: Candidate;
-  readonly #patience: number;
+  readonly #waitFactor: number;
   readonly #round: Round;
   readonly #pending: Pending;
   readonly #started: Instant;
@@ -34,21 +34,21 @@ export class Ballot {
   #givesUpAtMs = Number.POSITIVE_INFINITY;
   #hasGivenUp = false;
 
-  /** @param patience - Multiplier for the time spent waiting for slow nodes. */
-  constructor(client: QuorumClient, candidate: Candidate, patience: number, options: RunOptions) {
+  /** @param waitFactor - Multiplier for the time spent waiting for slow nodes. */
+  constructor(client: QuorumClient, candidate: Candidate, waitFactor: number, options: RunOptions) {
     this.#client = client;
     this.#candidate = candidate;
-    this.#patience = patience;
+    this.#waitFactor = waitFactor;
     this.#round = createRound(client, options);
     this.#pending = new Pending(client, options.signal);
     this.#started = instant(client.clock);
   }
 
   /** Requests a node's vote, at most once. */
-  ask(node: QuorumNode): Promise<VoteResult> {
+  request(node: QuorumNode): Promise<VoteResult> {
     const known = this.#requests.get(node);
     if (known) return known;
-    const request = askForVote(this.#client, this.#round.ask, node, this.#candidate).then((vote) => {
+    const request = requestVote(this.#client, this.#round.send, node, this.#candidate).then((vote) => {
       this.votes.set(node, vote);
       return vote;
     });
@@ -60,13 +60,13 @@ export class Ballot {
   async collectVotes(): Promise<Voter[] | undefined> {
     const { majority, nodes } = this.#client;
     this.#round.signal?.throwIfAborted();
-    for (const node of nodes) this.#pending.add(this.ask(node));
+    for (const node of nodes) this.#pending.add(this.request(node));
     do {
       const voters = this.#countVoters();
       // If an earlier try won, its lease already has fencing tokens. Wait for every response to determine them.
       const isComplete = voters[0]?.owner === this.#candidate.claim.owner || this.votes.size === nodes.length;
       if (voters.length >= majority && isComplete) return voters;
-    } while (await this.#waitForAnswer());
+    } while (await this.#waitForReply());
     return undefined;
   }
 
@@ -79,7 +79,7 @@ export class Ballot {
     do {
       const recorders = this.#countVoters().filter(({ node }) => this.#recorded.get(node));
       if (recorders.length >= this.#client.majority) return recorders;
-    } while (await this.#waitForAnswer());
+    } while (await this.#waitForReply());
     return undefined;
   }
 
@@ -89,12 +89,12 @@ export class Ballot {
   }
 
   /** How long a slow but healthy node may take to respond again. */
-  slowAnswerMs(): number {
+  slowReplyMs(): number {
     return SLOW_FACTOR * Math.max(this.#elapsedMs(), SLOW_MS);
   }
 
   async #writeBack(node: QuorumNode, fences: readonly number[]): Promise<void> {
-    const vote = await this.ask(node);
+    const vote = await this.request(node);
     if (vote.vote !== "yes") return;
     const differences = vote.fences.map((fence, i) => fence - (fences[i] ?? 0));
     if (!this.#client.writeBack || differences.every((difference) => difference === 0)) {
@@ -104,7 +104,7 @@ export class Ballot {
       this.#recorded.set(node, false);
     } else {
       const voted = { ...this.#candidate, claim: { ...this.#candidate.claim, owner: vote.owner } };
-      this.#recorded.set(node, await raiseFences(this.#client, this.#round.ask, node, voted, fences));
+      this.#recorded.set(node, await raiseFences(this.#client, this.#round.send, node, voted, fences));
     }
   }
 
@@ -118,12 +118,12 @@ export class Ballot {
   }
 
   /** Waits for the next response or until missing votes time out. Returns false if waiting is pointless. */
-  async #waitForAnswer(): Promise<boolean> {
+  async #waitForReply(): Promise<boolean> {
     if (this.#pending.count === 0) return false;
     if (this.#hasGivenUp) return this.#canWin() && this.#pending.next();
-    const patienceMs = this.#patienceMs();
-    if (patienceMs === 0) return false;
-    this.#givesUpAtMs = Math.min(this.#givesUpAtMs, this.#elapsedMs() + patienceMs);
+    const voteWaitMs = this.#voteWaitMs();
+    if (voteWaitMs === 0) return false;
+    this.#givesUpAtMs = Math.min(this.#givesUpAtMs, this.#elapsedMs() + voteWaitMs);
     this.#hasGivenUp = !(await this.#pending.next(this.#givesUpAtMs - this.#elapsedMs()));
     return true;
   }
@@ -136,7 +136,7 @@ export class Ballot {
   }
 
   /** How much longer to wait for missing votes. */
-  #patienceMs(): number {
+  #voteWaitMs(): number {
     const { majority, nodes } = this.#client;
     const votes = [...this.votes.values()].map(({ vote }) => vote);
     const isRejected = votes.includes("no");
@@ -147,8 +147,8 @@ export class Ballot {
     }
     if (!isRejected || votes.length < majority) return Number.POSITIVE_INFINITY;
     // Another client probably holds the lock, and this try's votes are blocking others.
-    const usualMs = nodes.map((node) => (this.votes.has(node) ? 0 : (node.latencyMs ?? 0)));
-    return this.#patience * Math.max(SLOW_FACTOR * this.#elapsedMs(), SLOW_MS, 2 * Math.max(...usualMs));
+    const typicalMs = nodes.map((node) => (this.votes.has(node) ? 0 : (node.latencyMs ?? 0)));
+    return this.#waitFactor * Math.max(SLOW_FACTOR * this.#elapsedMs(), SLOW_MS, 2 * Math.max(...typicalMs));
   }
 
   #elapsedMs(): number {

@@ -1,4 +1,4 @@
-import { atMost } from "../clock.ts";
+import { raceTimeout } from "../clock.ts";
 import type { RunOptions } from "../store/store.ts";
 import { Ballot, type Voter } from "./ballot.ts";
 import { explainDefeat, type Outcome } from "./defeat.ts";
@@ -13,17 +13,17 @@ import { type Candidate, type VoteResult, withdrawVote } from "./vote.ts";
  *
  * @param first - A node to ask first. If it rejects the try, the others are skipped, so most waiters need only one
  * request and split votes are rarer.
- * @param patience - Multiplier for the time spent waiting for slow nodes: 1 plus the number of consecutive split votes.
+ * @param waitFactor - Multiplier for the time spent waiting for slow nodes: 1 plus the number of consecutive split votes.
  */
 export async function elect(
   client: QuorumClient,
   candidate: Candidate,
   first: QuorumNode | undefined,
-  patience: number,
+  waitFactor: number,
   options: RunOptions,
 ): Promise<Outcome> {
-  const ballot = new Ballot(client, candidate, patience, options);
-  const firstVote = first && (await ballot.ask(first));
+  const ballot = new Ballot(client, candidate, waitFactor, options);
+  const firstVote = first && (await ballot.request(first));
   if (firstVote?.vote === "no") {
     const { blocked, freeInMs, heldForMs, serverNow } = firstVote;
     return { status: "held", blocked, freeInMs, heldForMs, serverNow, rejectedBy: first };
@@ -93,11 +93,11 @@ async function withdrawVotes(
   const withdrawWhere = (matches: (vote: VoteResult | undefined) => boolean) =>
     client.nodes
       .filter((node) => matches(ballot.votes.get(node)))
-      .map((node) => round.ask(node, (options) => withdrawVote(client, node, names, claim, "try", options)));
+      .map((node) => round.send(node, (options) => withdrawVote(client, node, names, claim, "try", options)));
   const known = withdrawWhere((vote) => vote?.vote === "yes" && vote.owner === claim.owner);
   // A node that returned an error may still have voted: the error may just mean its replicas didn't acknowledge.
   const unknown = withdrawWhere((vote) => !vote || "error" in vote);
   client.background(Promise.all([...known, ...unknown]));
-  const answers = await atMost(client.clock, ballot.slowAnswerMs(), Promise.all(known), signal);
-  return unknown.length > 0 || !answers?.every((answer) => "value" in answer);
+  const replies = await raceTimeout(client.clock, ballot.slowReplyMs(), Promise.all(known), signal);
+  return unknown.length > 0 || !replies?.every((reply) => "value" in reply);
 }

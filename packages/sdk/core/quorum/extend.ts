@@ -6,7 +6,7 @@ import { deductDrift, type QuorumClient, type QuorumNode } from "./quorum.ts";
 import { endAttempt } from "./release.ts";
 import { createRound } from "./round.ts";
 import { toAttempt } from "./tries.ts";
-import { askForVote, proposeFence } from "./vote.ts";
+import { proposeFence, requestVote } from "./vote.ts";
 
 interface HeldName extends Claim {
   readonly name: string;
@@ -25,7 +25,7 @@ export async function extend(
   options: RunOptions,
 ): Promise<number[]> {
   const holding: QuorumNode[] = [];
-  const ask = async (node: QuorumNode, nodeOptions: RunOptions) => {
+  const send = async (node: QuorumNode, nodeOptions: RunOptions) => {
     const names = leases.map(({ name }) => name);
     const numbers = checkVersions(names, await client.commandsFor(node).extend(leases, nodeOptions));
     numbers.forEach((ms, i) => {
@@ -34,7 +34,7 @@ export async function extend(
     if (numbers.includes(0)) client.background(restore(node, numbers));
     return numbers;
   };
-  const polling = poll(client, { count: leases.length, retries: 0, ask }, options);
+  const polling = poll(client, { count: leases.length, retries: 0, send }, options);
   /**
    * Restores leases that the majority has but this node lacks. The node may respond before or after the result is
    * known.
@@ -67,13 +67,13 @@ async function regain(
   holding: QuorumNode | undefined,
 ): Promise<void> {
   const { name, ttlMs } = lease;
-  const { ask, decided } = createRound(client, {});
+  const { send, decided } = createRound(client, {});
   decided();
   const state =
-    holding && (await ask(holding, (options) => client.commandsFor(holding).inspect(name, 1, options)));
+    holding && (await send(holding, (options) => client.commandsFor(holding).inspect(name, 1, options)));
   const holder = state && "value" in state ? state.value.holders[0] : undefined;
   const metadata = holder?.metadata === undefined ? "" : JSON.stringify(holder.metadata);
-  await askForVote(client, ask, node, {
+  await requestVote(client, send, node, {
     names: [name],
     claim: lease,
     terms: { ...UNQUEUED, ttlMs, metadata },

@@ -1,7 +1,7 @@
 import type { RunOptions } from "../store/store.ts";
 import { readMembership } from "./membership.ts";
 import type { QuorumClient } from "./quorum.ts";
-import { askAll } from "./round.ts";
+import { sendToAll } from "./round.ts";
 
 /**
  * A quorum node's state: `voting` (healthy), `barred` (new or recovering, and not yet voting), `silent` (unresponsive),
@@ -24,17 +24,17 @@ export async function readHealth(
   quorum: QuorumClient,
   { onNotice: _, ...options }: RunOptions,
 ): Promise<readonly NodeHealth[]> {
-  const { answers } = await askAll(quorum, options, (node, nodeOptions) =>
+  const { replies } = await sendToAll(quorum, options, (node, nodeOptions) =>
     readMembership(quorum, node, nodeOptions),
   );
-  return answers.map((answer, i) => {
-    const { durationMs: latencyMs } = answer;
+  return replies.map((reply, i) => {
+    const { durationMs: latencyMs } = reply;
     const node = quorum.nodes[i]?.label ?? "";
-    if ("error" in answer) {
-      const state = answer.error.code === "unavailable" ? "silent" : "refused";
+    if ("error" in reply) {
+      const state = reply.error.code === "unavailable" ? "silent" : "refused";
       return { node, state, latencyMs, barredForMs: 0 };
     }
-    const { votes, barredForMs } = answer.value;
+    const { votes, barredForMs } = reply.value;
     return { node, state: votes ? "voting" : "barred", latencyMs, barredForMs };
   });
 }

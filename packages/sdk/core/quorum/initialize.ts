@@ -6,7 +6,7 @@ import { readMembership } from "./membership.ts";
 import { checkDistinct } from "./node-errors.ts";
 import type { QuorumOptions } from "./options.ts";
 import { createQuorum, createQuorumClient } from "./quorum.ts";
-import { askAll } from "./round.ts";
+import { sendToAll } from "./round.ts";
 
 /** Options for `foundQuorum`. Here, `nodeTimeoutMs` is 5,000 by default. */
 export interface FoundingOptions
@@ -36,11 +36,11 @@ export async function foundQuorum(stores: readonly Store[], options: FoundingOpt
   // Nodes keep the greatest `maxTtlMs` they've seen, so pass the minimum. Clients supply the real value later.
   const parsed = createQuorum("foundQuorum", stores, { ...defaults, ...rest, maxTtlMs: MIN_TTL_MS });
   const quorum = createQuorumClient(parsed, namespace, undefined);
-  const known = await askAll(quorum, {}, (node, options) => readMembership(quorum, node, options));
+  const known = await sendToAll(quorum, {}, (node, options) => readMembership(quorum, node, options));
   if (known.errors[0]) throw known.errors[0];
   checkDistinct(known.values.map(({ epoch }, i) => [quorum.nodes[i]?.label ?? "", epoch]));
   const minimum = Math.max(...known.values.map(({ greatest }) => greatest));
-  const admitted = await askAll(quorum, {}, (node, options) =>
+  const admitted = await sendToAll(quorum, {}, (node, options) =>
     readMembership(quorum, node, options, { epoch: "", minimum }),
   );
   if (admitted.errors[0]) throw admitted.errors[0];

@@ -8,7 +8,7 @@ import { readHealth } from "./health.ts";
 import { reachedBy, sharedBy } from "./majority.ts";
 import { noMajority } from "./node-errors.ts";
 import type { QuorumClient } from "./quorum.ts";
-import { askAll } from "./round.ts";
+import { sendToAll } from "./round.ts";
 
 /**
  * Returns each lock's state with per-node details, or `undefined` for a name that isn't a lock. A lock is considered
@@ -23,8 +23,8 @@ export async function inspect(
   options: RunOptions,
 ): Promise<(InspectReply | undefined)[]> {
   if (names.length === 0) return [];
-  const [{ answers, values, errors }, health] = await Promise.all([
-    askAll(client, options, (node, nodeOptions) =>
+  const [{ replies, values, errors }, health] = await Promise.all([
+    sendToAll(client, options, (node, nodeOptions) =>
       client.commandsFor(node).inspectAll(names, limit, nodeOptions),
     ),
     readHealth(client, options),
@@ -35,8 +35,8 @@ export async function inspect(
     // A node has something other than a lock at this key.
     if (states.length < values.length) return undefined;
     const nodes = health.map(({ latencyMs, ...node }, at) => {
-      const answer = answers[at];
-      const state = answer && "value" in answer ? answer.value[i] : undefined;
+      const reply = replies[at];
+      const state = reply && "value" in reply ? reply.value[i] : undefined;
       const hash = state?.holders[0]?.hash ?? "";
       return { ...node, latencyMs: Math.round(latencyMs), hash, fence: state?.fence ?? 0 };
     });
@@ -50,7 +50,7 @@ export async function findUnreadable(
   name: string,
   options: RunOptions,
 ): Promise<unknown> {
-  const { errors } = await askAll(client, options, (node, nodeOptions) =>
+  const { errors } = await sendToAll(client, options, (node, nodeOptions) =>
     client.commandsFor(node).inspect(name, 1, nodeOptions),
   );
   return errors.find(isUnreadable);
@@ -99,15 +99,15 @@ function agreeOnFence(fences: readonly number[], majority: number): number {
 /**
  * Returns the states that report the same holder, if those nodes plus the unresponsive ones form a majority.
  *
- * @param answered - The number of nodes that responded.
+ * @param replyCount - The number of nodes that responded.
  */
 function findAgreeing<T>(
   { majority, nodes }: QuorumClient,
-  answered: number,
+  replyCount: number,
   states: readonly T[],
   identify: (state: T) => string | undefined,
 ): [T, ...T[]] | undefined {
-  const needed = Math.max(majority - (nodes.length - answered), 1);
+  const needed = Math.max(majority - (nodes.length - replyCount), 1);
   return groupBy(states.filter(identify), identify).find((group) => group.length >= needed);
 }
 
@@ -117,7 +117,7 @@ export async function listQuorumLocks(
   names: readonly string[],
   options: RunOptions,
 ): Promise<ListedLock[]> {
-  const { values, errors } = await askAll(client, options, ({ store }, nodeOptions) =>
+  const { values, errors } = await sendToAll(client, options, ({ store }, nodeOptions) =>
     listNamedLocks(store, client.namespace, names, nodeOptions),
   );
   if (values.length < client.majority) throw noMajority(client, errors);

@@ -1,9 +1,9 @@
-import { decodeWhole, list, text } from "../commands/replies.ts";
+import { decodeInteger, list, text } from "../commands/replies.ts";
 import { checkReadable } from "../commands/script-caller.ts";
 import { membershipScript } from "../commands/scripts.generated.ts";
 import type { RunOptions } from "../store/store.ts";
 import type { Quorum, QuorumClient, QuorumNode } from "./quorum.ts";
-import { askAll, createRound } from "./round.ts";
+import { createRound, sendToAll } from "./round.ts";
 
 interface Membership {
   /** Changes whenever the node may have lost data. */
@@ -42,8 +42,8 @@ export async function readMembership(
   return {
     epoch: text(epoch),
     votes: text(state) === "voting",
-    barredForMs: decodeWhole(forMs),
-    greatest: decodeWhole(greatest),
+    barredForMs: decodeInteger(forMs),
+    greatest: decodeInteger(greatest),
   };
 }
 
@@ -55,14 +55,14 @@ export async function readMembership(
  * and the current time.
  */
 export async function admit(quorum: QuorumClient, node: QuorumNode, epoch: string): Promise<boolean> {
-  const { values } = await askAll(quorum, {}, (other, options) => readMembership(quorum, other, options));
+  const { values } = await sendToAll(quorum, {}, (other, options) => readMembership(quorum, other, options));
   const recovering = values.filter(({ votes }) => !votes).length;
   const enough =
     values.length - recovering >= quorum.majority || recovering > quorum.nodes.length - quorum.majority;
   if (!enough) return false;
   const minimum = Math.max(...values.map(({ greatest }) => greatest));
-  const answer = await createRound(quorum, {}).ask(node, (options) =>
+  const reply = await createRound(quorum, {}).send(node, (options) =>
     readMembership(quorum, node, options, { epoch, minimum }),
   );
-  return "value" in answer && answer.value.votes;
+  return "value" in reply && reply.value.votes;
 }

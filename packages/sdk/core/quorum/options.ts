@@ -112,16 +112,16 @@ function checkNodes(caller: string, stores: readonly Store[], labels: unknown): 
     throw invalid(
       `${caller} needs an array of ${MIN_NODES} to ${MAX_NODES} stores, each for a separate database, to survive a node failure.`,
     );
-  const given = labels ?? stores.map((_, i) => `node-${i + 1}`);
+  const nodeLabels = labels ?? stores.map((_, i) => `node-${i + 1}`);
   const fits =
-    Array.isArray(given) &&
-    given.length === stores.length &&
-    new Set(given).size === given.length &&
-    [...given].every((label) => typeof label === "string" && /^[\w.:-]{1,64}$/.test(label));
+    Array.isArray(nodeLabels) &&
+    nodeLabels.length === stores.length &&
+    new Set(nodeLabels).size === nodeLabels.length &&
+    [...nodeLabels].every((label) => typeof label === "string" && /^[\w.:-]{1,64}$/.test(label));
   if (!fits)
     throw invalid("labels must be unique, one per node, and 1 to 64 characters from A-Z a-z 0-9 _ . : -");
   return [...stores].map((store: Store, i) => {
-    const label = given[i] as string;
+    const label = nodeLabels[i] as string;
     if (typeof store?.run !== "function")
       throw invalid(`${caller}: ${label} must be a store, such as restStore({ url, token }).`);
     if (store.locksOnly)

@@ -1,4 +1,4 @@
-import { atMost, MAX_TIMER_MS } from "../clock.ts";
+import { MAX_TIMER_MS, raceTimeout } from "../clock.ts";
 import type { Quorum } from "./quorum.ts";
 
 /** In-flight requests to nodes. A decision waits for some of them, and the rest finish in the background. */
@@ -6,7 +6,7 @@ export class Pending {
   readonly #quorum: Quorum;
   readonly #signal: AbortSignal | undefined;
   #count = 0;
-  #onAnswer = () => {};
+  #onReply = () => {};
 
   constructor(quorum: Quorum, signal: AbortSignal | undefined) {
     this.#quorum = quorum;
@@ -23,18 +23,18 @@ export class Pending {
     this.#quorum.background(
       request.then(() => {
         this.#count--;
-        this.#onAnswer();
+        this.#onReply();
       }),
     );
   }
 
   /** Waits for the next request to finish. Returns false after `ms`. Rejects with the abort reason if aborted. */
   async next(ms: number = MAX_TIMER_MS): Promise<boolean> {
-    const answer = new Promise<true>((resolve) => {
-      this.#onAnswer = () => resolve(true);
+    const reply = new Promise<true>((resolve) => {
+      this.#onReply = () => resolve(true);
     });
     // Without a timeout, leave it to the requests to keep the process alive.
     const isBackground = ms >= MAX_TIMER_MS;
-    return (await atMost(this.#quorum.clock, ms, answer, this.#signal, isBackground)) ?? false;
+    return (await raceTimeout(this.#quorum.clock, ms, reply, this.#signal, isBackground)) ?? false;
   }
 }

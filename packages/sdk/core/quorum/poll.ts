@@ -10,7 +10,7 @@ export interface Question {
   readonly count: number;
   /** How many times to retry a failed request after the decision. */
   readonly retries: number;
-  ask(node: QuorumNode, options: RunOptions): Promise<number[]>;
+  send(node: QuorumNode, options: RunOptions): Promise<number[]>;
 }
 
 export interface PollResult {
@@ -23,26 +23,26 @@ export interface PollResult {
 export async function poll(quorum: Quorum, question: Question, options: RunOptions): Promise<PollResult> {
   options.signal?.throwIfAborted();
   const round = createRound(quorum, options, question.retries);
-  const answers: number[][] = [];
+  const replies: number[][] = [];
   const errors: NodeError[] = [];
-  const ask = async (node: QuorumNode) => {
-    const answer = await round.ask(
+  const send = async (node: QuorumNode) => {
+    const reply = await round.send(
       node,
-      (nodeOptions) => question.ask(node, nodeOptions),
+      (nodeOptions) => question.send(node, nodeOptions),
       (numbers) => (numbers.every((number) => number > 0) ? "yes" : "no"),
     );
-    if ("error" in answer) errors.push(answer.error);
-    else answers.push(answer.value);
+    if ("error" in reply) errors.push(reply.error);
+    else replies.push(reply.value);
   };
   const pending = new Pending(quorum, options.signal);
-  for (const node of quorum.nodes) pending.add(ask(node));
+  for (const node of quorum.nodes) pending.add(send(node));
 
   try {
     for (;;) {
       const results = Array.from({ length: question.count }, (_, i) =>
         decide(
           quorum,
-          answers.map((numbers) => numbers[i] ?? 0),
+          replies.map((numbers) => numbers[i] ?? 0),
         ),
       );
       if (pending.count === 0 || !results.includes(undefined)) return { results, errors };

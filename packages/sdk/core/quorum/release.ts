@@ -3,7 +3,7 @@ import type { RunOptions } from "../store/store.ts";
 import { noMajority } from "./node-errors.ts";
 import { poll, type Question } from "./poll.ts";
 import type { QuorumClient } from "./quorum.ts";
-import { askAll } from "./round.ts";
+import { sendToAll } from "./round.ts";
 import { withdrawVote } from "./vote.ts";
 
 /**
@@ -20,9 +20,9 @@ export async function endAttempt(
   const { majority, nodes } = client;
   const question: Question = {
     count: names.length,
-    // A leftover vote blocks the lock, so retry a failed node even after the result is known.
+    // An orphaned vote blocks the lock, so retry a failed node even after the result is known.
     retries: 1,
-    ask: (node, nodeOptions) => withdrawVote(client, node, names, attempt, "final", nodeOptions),
+    send: (node, nodeOptions) => withdrawVote(client, node, names, attempt, "final", nodeOptions),
   };
   const { results, errors } = await poll(client, question, options);
   if (results.includes(undefined) && errors.length > nodes.length - majority)
@@ -39,7 +39,7 @@ export async function forceRelease(
   holder: string | undefined,
   options: RunOptions,
 ): Promise<boolean> {
-  const { values, errors } = await askAll(
+  const { values, errors } = await sendToAll(
     client,
     options,
     (node, nodeOptions) => client.commandsFor(node).forceRelease(name, attempt, nodeOptions, holder),

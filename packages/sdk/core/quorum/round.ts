@@ -4,7 +4,7 @@ import type { RunOptions } from "../store/store.ts";
 import { NodeError } from "./node-errors.ts";
 import type { Quorum, QuorumNode } from "./quorum.ts";
 
-type Answer<T> = ({ readonly value: T } | { readonly error: NodeError }) & {
+type NodeResult<T> = ({ readonly value: T } | { readonly error: NodeError }) & {
   readonly durationMs: number;
 };
 
@@ -13,15 +13,15 @@ type Answer<T> = ({ readonly value: T } | { readonly error: NodeError }) & {
  *
  * @param toVote - Maps a response to a vote. Default: `yes`.
  */
-export type AskNode = <T>(
+export type SendToNode = <T>(
   node: QuorumNode,
   request: (options: RunOptions) => Promise<T>,
   toVote?: (value: T) => NodeVote,
-) => Promise<Answer<T>>;
+) => Promise<NodeResult<T>>;
 
 /** The requests sent to multiple nodes for one operation. */
 export interface Round {
-  readonly ask: AskNode;
+  readonly send: SendToNode;
   readonly signal: AbortSignal | undefined;
   /** Ends the round. Failed requests are then retried at most `retries` times. */
   decided(): void;
@@ -36,11 +36,11 @@ export function createRound(quorum: Quorum, options: RunOptions, retries = 0): R
   const retryWhile = (attempt: number) => open || attempt <= retries;
   return {
     signal,
-    async ask(node, request, toVote = () => "yes") {
+    async send(node, request, toVote = () => "yes") {
       const started = instant(clock);
       const leftMs = (options.budgetMs ?? Number.POSITIVE_INFINITY) - elapsedMs(clock, begun);
       const limitMs = Math.min(nodeTimeoutMs, leftMs);
-      const answered = (vote: NodeVote) => {
+      const reportVote = (vote: NodeVote) => {
         const durationMs = elapsedMs(clock, started);
         options.onNotice?.({ type: "voted", node: node.label, vote, durationMs });
         return durationMs;
@@ -48,14 +48,14 @@ export function createRound(quorum: Quorum, options: RunOptions, retries = 0): R
       try {
         const limits = { budgetMs: limitMs, attemptMs: limitMs };
         const value = await request({ signal, background, onRetry, retryWhile, ...limits });
-        node.latencyMs = answered(toVote(value));
+        node.latencyMs = reportVote(toVote(value));
         return { value, durationMs: node.latencyMs };
       } catch (thrown) {
         const error = new NodeError(node.label, thrown);
         // An abort says nothing about the node.
         if (signal?.aborted) return { error, durationMs: elapsedMs(clock, started) };
         node.latencyMs = undefined;
-        return { error, durationMs: answered(errorToVote(error)) };
+        return { error, durationMs: reportVote(errorToVote(error)) };
       }
     },
     decided() {
@@ -71,24 +71,24 @@ function errorToVote({ code }: NodeError): NodeVote {
 }
 
 /** Sends a request to every node and returns the responses in node order. Rejects with the abort reason if aborted. */
-export async function askAll<T>(
+export async function sendToAll<T>(
   quorum: Quorum,
   options: RunOptions,
   request: (node: QuorumNode, options: RunOptions) => Promise<T>,
   toVote?: (value: T) => NodeVote,
 ): Promise<{
-  readonly answers: readonly Answer<T>[];
+  readonly replies: readonly NodeResult<T>[];
   readonly values: readonly T[];
   readonly errors: readonly NodeError[];
 }> {
-  const { ask } = createRound(quorum, options);
-  const answers = await Promise.all(
-    quorum.nodes.map((node) => ask(node, (nodeOptions) => request(node, nodeOptions), toVote)),
+  const { send } = createRound(quorum, options);
+  const replies = await Promise.all(
+    quorum.nodes.map((node) => send(node, (nodeOptions) => request(node, nodeOptions), toVote)),
   );
   options.signal?.throwIfAborted();
   return {
-    answers,
-    values: answers.flatMap((answer) => ("value" in answer ? [answer.value] : [])),
-    errors: answers.flatMap((answer) => ("error" in answer ? [answer.error] : [])),
+    replies,
+    values: replies.flatMap((reply) => ("value" in reply ? [reply.value] : [])),
+    errors: replies.flatMap((reply) => ("error" in reply ? [reply.error] : [])),
   };
 }

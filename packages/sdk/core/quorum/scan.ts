@@ -4,7 +4,7 @@ import { parseName } from "../names.ts";
 import type { RunOptions } from "../store/store.ts";
 import { noMajority } from "./node-errors.ts";
 import type { Quorum } from "./quorum.ts";
-import { type AskNode, createRound } from "./round.ts";
+import { createRound, type SendToNode } from "./round.ts";
 
 interface Position {
   readonly index: number;
@@ -29,11 +29,11 @@ export async function scan(
   options: RunOptions,
 ): Promise<[string, ...string[]]> {
   const { majority, nodes } = quorum;
-  const { ask } = createRound(quorum, options);
+  const { send } = createRound(quorum, options);
   const { index, silent, nodeCursor } = decodeCursor(cursor);
   const node = nodes[index];
   if (!node) return ["0"];
-  const page = await ask(node, (run) => scanKeys(node.store, nodeCursor, pattern, count, run));
+  const page = await send(node, (run) => scanKeys(node.store, nodeCursor, pattern, count, run));
   if ("error" in page) {
     options.signal?.throwIfAborted();
     if (page.error.isForeign) throw page.error.cause;
@@ -42,14 +42,14 @@ export async function scan(
     return [encodeCursor({ index: index + 1, silent: silent + 1, nodeCursor: "0" })];
   }
   const [next = "0", ...found] = page.value;
-  const keys = await omitListed(ask, nodes.slice(0, index), [...new Set(found)]);
+  const keys = await omitListed(send, nodes.slice(0, index), [...new Set(found)]);
   if (next !== "0") return [encodeCursor({ index, silent, nodeCursor: next }), ...keys];
   const isLast = index + 1 - silent > nodes.length - majority;
   return [isLast ? "0" : encodeCursor({ index: index + 1, silent, nodeCursor: "0" }), ...keys];
 }
 
 async function omitListed(
-  ask: AskNode,
+  send: SendToNode,
   earlier: Quorum["nodes"],
   keys: readonly string[],
 ): Promise<string[]> {
@@ -57,10 +57,10 @@ async function omitListed(
   if (namespace === undefined) return [];
   const names = keys.map((key) => parseName(namespace, key));
   const known = await Promise.all(
-    earlier.map((other) => ask(other, (run) => listNamedLocks(other.store, namespace, names, run))),
+    earlier.map((other) => send(other, (run) => listNamedLocks(other.store, namespace, names, run))),
   );
   const listed = new Set(
-    known.flatMap((answer) => ("value" in answer ? answer.value : [])).map(({ name }) => name),
+    known.flatMap((reply) => ("value" in reply ? reply.value : [])).map(({ name }) => name),
   );
   return keys.filter((_, i) => !listed.has(names[i] ?? ""));
 }

@@ -36,7 +36,7 @@ export async function callScript(
       if (reply.status === "granted")
         return ["granted", reply.fence, reply.remainingMs, reply.owner, reply.serverNow];
       if (reply.status === "ended") return ["ended"];
-      // The script's reply format can't report leftover votes.
+      // The script's reply format can't report orphaned votes.
       if (reply.unsettled) await commands.takeBack([target], claim, terms, options);
       return ["held", reply.freeInMs, reply.heldForMs, 0, reply.serverNow];
     }

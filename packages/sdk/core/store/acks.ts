@@ -100,7 +100,7 @@ export interface Acknowledgement {
    * @throws HoldfastError `unavailable` if too few servers have the write, or `refused` or `unauthorized` if the server
    * rejected the command.
    */
-  check(answer: CommandReply | undefined, required: boolean, options: RunOptions): void;
+  check(reply: CommandReply | undefined, required: boolean, options: RunOptions): void;
 }
 
 function acknowledgement({ replicas, timeoutMs, onTooFew, fsync }: Required<AcksOptions>): Acknowledgement {
@@ -111,10 +111,10 @@ function acknowledgement({ replicas, timeoutMs, onTooFew, fsync }: Required<Acks
       waitedMs = Math.max(Math.floor(Math.min(timeoutMs, limitMs / 2)), 1);
       return [...(fsync ? ["WAITAOF", "1"] : ["WAIT"]), String(replicas), String(waitedMs)];
     },
-    check(answer, required, { onNotice }) {
-      if (!answer || "error" in answer)
+    check(reply, required, { onNotice }) {
+      if (!reply || "error" in reply)
         throw new UnacknowledgedError(
-          answer?.error.startsWith("NOPERM") ? "unauthorized" : "refused",
+          reply?.error.startsWith("NOPERM") ? "unauthorized" : "refused",
           `the server rejected ${
             fsync
               ? "WAITAOF: acks.fsync needs Redis 7.2 or newer, or Valkey, with appendonly yes"
@@ -123,7 +123,7 @@ function acknowledgement({ replicas, timeoutMs, onTooFew, fsync }: Required<Acks
         );
       // WAIT returns the replica count. WAITAOF returns counts for the primary (0 or 1) and the replicas. Validate
       // each, because non-Redis servers may return anything.
-      const counts: unknown[] = [answer.result].flat();
+      const counts: unknown[] = [reply.result].flat();
       const upTo = (most: number, i: number) =>
         Number.isSafeInteger(counts[i]) ? Math.min(counts[i] as number, most) : 0;
       const acknowledged = fsync ? upTo(1, 0) + upTo(replicas, 1) : upTo(replicas, 0);

@@ -26,30 +26,30 @@ export function isRedisClient(value: unknown): boolean {
  * binding, or a mock client.
  */
 export function wrongClient(needs: string, client: unknown): HoldfastError {
-  const right = storeFor(client);
+  const adapter = storeFor(client);
   // Don't suggest the adapter that was just called. If it rejected the value, that's an outdated client or a pipeline,
   // which no store can use.
-  const isOther = right !== undefined && !needs.startsWith(right.slice(0, right.indexOf("(")));
-  if (isOther) return invalid(`${needs}. For this client, use ${right}.`);
+  const isOther = adapter !== undefined && !needs.startsWith(adapter.slice(0, adapter.indexOf("(")));
+  if (isOther) return invalid(`${needs}. For this client, use ${adapter}.`);
   if (hasFunction(client, "idFromName"))
     return invalid(`${needs}. For this binding, use durableObjectStore(env.HOLDFAST) instead.`);
   const hasCommands = ["get", "set", "eval"].some((command) => hasFunction(client, command));
-  return invalid(hasCommands ? `${needs}. ${INSTEAD_OF_A_FAKE}` : `${needs}.`);
+  return invalid(hasCommands ? `${needs}. ${MOCK_CLIENT_HINT}` : `${needs}.`);
 }
 
 /** Mock clients can't run the lock scripts. */
-const INSTEAD_OF_A_FAKE = "In tests, use memoryStore() from holdfast/memory instead of a mock client.";
+const MOCK_CLIENT_HINT = "In tests, use memoryStore() from holdfast/memory instead of a mock client.";
 
 /**
  * @throws HoldfastError `invalid-argument` unless `store` can hold values. A quorum only supports exclusive locks.
- * `maker` is the public function that was called.
+ * `apiName` is the public function that was called.
  */
-export function checkKeepsValues(maker: string, store: Store): void {
+export function checkKeepsValues(apiName: string, store: Store): void {
   if (typeof store?.run !== "function")
-    throw wrongClient(`${maker} needs a store, such as restStore({ url, token })`, store);
+    throw wrongClient(`${apiName} needs a store, such as restStore({ url, token })`, store);
   if (store.locksOnly)
     throw invalid(
-      `${maker} stores values, but a quorum doesn't replicate values and supports only exclusive locks. ` +
+      `${apiName} stores values, but a quorum doesn't replicate values and supports only exclusive locks. ` +
         "Use a single-database store.",
     );
 }

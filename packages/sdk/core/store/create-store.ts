@@ -1,22 +1,22 @@
 import { checkKnown, checkMs } from "../check.ts";
 import {
-  attemptMs,
   type Clock,
   checkClock,
   type Instant,
   instant,
   MAX_TIMER_MS,
   systemClock,
+  tryTimeoutMs,
 } from "../clock.ts";
-import { withCaller } from "../errors.ts";
+import { recaptureStack } from "../errors.ts";
 import { perRequest } from "../request-scope.ts";
 import { type Acks, type AcksOptions, parseAcks } from "./acks.ts";
+import { batchRequests } from "./batch-requests.ts";
 import type { CommandReply, NextCommand, SendCommands, SendOutcome } from "./replies.ts";
 import { type TryOutcome, withRetries } from "./retry.ts";
 import { parseRetryPolicy, type RetryPolicy } from "./retry-options.ts";
 import { runScript } from "./script-runner.ts";
 import { combineOutcomes, serverError } from "./server-error.ts";
-import { shareRequests } from "./share-requests.ts";
 import type { RunOptions, Store } from "./store.ts";
 import { type Listen, subscribeBy } from "./subscribe.ts";
 import { withTimeLimit } from "./time-limit.ts";
@@ -79,11 +79,11 @@ export function storeOver(transport: Transport, { clock, retry, timeoutMs, acks 
   const subscribe = listen && subscribeBy(clock, timeoutMs, listen);
   /** Kept per incoming request, because a Worker doesn't let one request await another request's I/O. */
   const scope = perRequest(() => ({
-    send: transport.opensConnections ? shareRequests(clock, transport.send) : transport.send,
+    send: transport.opensConnections ? batchRequests(clock, transport.send) : transport.send,
     loaders: new Map(),
   }));
 
-  const ask = (
+  const request = (
     command: readonly string[],
     options: RunOptions,
     started: Instant,
@@ -112,15 +112,15 @@ export function storeOver(transport: Transport, { clock, retry, timeoutMs, acks 
     );
   };
 
-  const server = { clock, ask, traits, acks, loaders: () => scope().loaders };
+  const server = { clock, request, traits, acks, loaders: () => scope().loaders };
   return {
     run: (script, keys, args, options = {}) => runScript(server, script, keys, args, options),
     ...(subscribe && { subscribe: acks ? acks.unproven(subscribe) : subscribe }),
     ...transport.scan?.(async (command, options, send) => {
       try {
-        return (await ask(command, options, instant(clock), undefined, send))[0];
+        return (await request(command, options, instant(clock), undefined, send))[0];
       } catch (error) {
-        throw withCaller(error, options);
+        throw recaptureStack(error, options);
       }
     }),
   };
@@ -134,8 +134,8 @@ function withHost<T>(outcome: TryOutcome<T>, host: string | undefined): TryOutco
 
 /** Raises a short attempt timeout to the usual share of the budget, because the attempt also waits for replicas. */
 function withTimeForReplicas(options: RunOptions): RunOptions {
-  const { budgetMs = 0, attemptMs: givenMs = Number.POSITIVE_INFINITY } = options;
-  return { ...options, attemptMs: Math.max(givenMs, attemptMs(budgetMs)) };
+  const { budgetMs = 0, attemptMs: requestedMs = Number.POSITIVE_INFINITY } = options;
+  return { ...options, attemptMs: Math.max(requestedMs, tryTimeoutMs(budgetMs)) };
 }
 
 /**
@@ -181,20 +181,20 @@ export interface ParsedTiming {
  *
  * @throws HoldfastError `invalid-argument` for an invalid option.
  */
-export function parseStoreTiming(maker: string, options: StoreTiming): ParsedTiming {
-  return parseTiming(maker, options, parseAcks);
+export function parseStoreTiming(apiName: string, options: StoreTiming): ParsedTiming {
+  return parseTiming(apiName, options, parseAcks);
 }
 
 const KNOWN = ["timeoutMs", "retry", "acks", "clock"];
 
 /** `acksOf` parses the `acks` option. */
-export function parseTiming(maker: string, options: StoreTiming, acksOf: typeof parseAcks): ParsedTiming {
+export function parseTiming(apiName: string, options: StoreTiming, acksOf: typeof parseAcks): ParsedTiming {
   const {
     timeoutMs = 5000,
     retry,
     acks,
     clock = systemClock,
-  } = checkKnown(options, KNOWN, `${maker} option`);
+  } = checkKnown(options, KNOWN, `${apiName} option`);
   checkClock(clock);
   checkMs("timeoutMs", timeoutMs, 1, MAX_TIMER_MS);
   return { timeoutMs, retry: parseRetryPolicy(retry), acks: acksOf(acks, timeoutMs), clock };

@@ -3,9 +3,9 @@ import { parseUrl } from "../parse-url.ts";
 import { isWorkerd } from "../request-scope.ts";
 
 /** Matches a value pasted with its quotes or environment variable name. */
-const NOT_ALONE = /^(["'`]|[A-Z_]+_[A-Z]+=)/;
+const EXTRA_TEXT = /^(["'`]|[A-Z_]+_[A-Z]+=)/;
 
-function notAlone(name: "url" | "token", variable: string): HoldfastError {
+function extraTextError(name: "url" | "token", variable: string): HoldfastError {
   return invalid(
     `restStore: ${name} must be the value alone, without quotes, spaces, or a variable name; check ${variable}.`,
   );
@@ -17,8 +17,8 @@ export const UPSTASH: RegExp =
 
 /** @throws HoldfastError `invalid-argument` for an invalid REST endpoint URL. */
 export function checkUrl(text: string, variable: string): string {
-  if (NOT_ALONE.test(text)) throw notAlone("url", variable);
-  if (isTcpUrl(text)) throw tcpUrl(text, variable);
+  if (EXTRA_TEXT.test(text)) throw extraTextError("url", variable);
+  if (isTcpUrl(text)) throw tcpUrlError(text, variable);
   const url = parseUrl(text);
   if (!url || !/^https?:$/.test(url.protocol))
     throw invalid(`restStore: url must start with https://; check ${variable}.`);
@@ -36,7 +36,7 @@ export function isTcpUrl(text: string): boolean {
 }
 
 /** The URL contains a password, so the error shows at most the host. */
-function tcpUrl(text: string, variable: string): HoldfastError {
+function tcpUrlError(text: string, variable: string): HoldfastError {
   const [scheme] = text.split("//");
   const problem = `restStore: url must start with https://, but ${scheme}// is an address for TCP.`;
   const [, upstashHost] = /[@/]([\w-]+\.upstash\.io)(?::\d+)?\/?$/i.exec(text) ?? [];
@@ -56,13 +56,13 @@ function tcpUrl(text: string, variable: string): HoldfastError {
  *
  * @throws HoldfastError `invalid-argument` for a URL that would send the token unencrypted over the internet.
  */
-export function checkEncrypted(maker: string, url: string): void {
+export function checkEncrypted(apiName: string, url: string): void {
   if (/^http:/i.test(url) && UPSTASH.test(`${url}/`))
-    throw invalid(`${maker}: url must start with https://, since http:// sends the token unencrypted.`);
+    throw invalid(`${apiName}: url must start with https://, since http:// sends the token unencrypted.`);
 }
 
 /** @throws HoldfastError `invalid-argument` for a malformed bearer token. */
 export function checkToken(text: string, variable: string): string {
-  if (NOT_ALONE.test(text) || /[^!-~]/.test(text)) throw notAlone("token", variable);
+  if (EXTRA_TEXT.test(text) || /[^!-~]/.test(text)) throw extraTextError("token", variable);
   return text;
 }

@@ -70,11 +70,11 @@ export type ScriptRunner = (
 export function createScriptRunner(acks?: Required<AcksOptions>): ScriptRunner {
   const server = { clock: systemClock, traits: {}, acks: acks && toAcks(acks), loaders: () => new Map() };
   return (send, script, keys, args, options = {}) => {
-    const ask: ScriptServer["ask"] = async (command, _options, _started, next) => {
+    const request: ScriptServer["request"] = async (command, _options, _started, next) => {
       const reply = await send(command, next);
       return [reply, reply.behind];
     };
-    return runScript({ ...server, ask }, script, keys, args, options);
+    return runScript({ ...server, request }, script, keys, args, options);
   };
 }
 

@@ -35,15 +35,15 @@ export async function fetchText(
   url: string,
   request: PostRequest,
 ): Promise<Answer | TryFailure> {
-  let isAnswered = false;
+  let hasResponse = false;
   try {
     const response = await fetch(url, request);
-    isAnswered = true;
+    hasResponse = true;
     return { status: response.status, headers: response.headers, text: await response.text() };
   } catch (error) {
     const token = request.headers.authorization?.slice("Bearer ".length) ?? "";
     const sent = { token, body: request.body, url };
-    return isAnswered ? networkFailure(error, sent) : fetchFailure(error, sent);
+    return hasResponse ? networkFailure(error, sent) : fetchFailure(error, sent);
   }
 }
 

@@ -1,5 +1,5 @@
-import { processVariables, readVariable } from "../platform.ts";
-import { explained, MIN_SECRET_LENGTH, platformWords } from "./redact.ts";
+import { processEnv, readVariable } from "../platform.ts";
+import { MIN_SECRET_LENGTH, safeErrorMessage, withExplanation } from "./redact.ts";
 import type { TryFailure } from "./retry.ts";
 
 /** Messages of a `TypeError` caused by a bug. `fetch` uses the same class for network failures. */
@@ -50,9 +50,9 @@ export function connectionFailed(code: string, error: Error | undefined, sent: r
   // Node's message is just "fetch failed". The details are in `cause`, which often repeats the code.
   const explanations = [error, error?.cause as Error | undefined]
     .filter((one) => one?.message !== "fetch failed")
-    .map((one) => platformWords(one?.message, sent))
+    .map((one) => safeErrorMessage(one?.message, sent))
     .filter((words) => words && !(hasCode && words.includes(code)));
-  return explained(`the connection failed${hasCode ? ` (${code})` : ""}`, explanations.join(": "));
+  return withExplanation(`the connection failed${hasCode ? ` (${code})` : ""}`, explanations.join(": "));
 }
 
 /** Whether the error, or anything it references, contains the request's token or an owner token. */
@@ -63,7 +63,7 @@ export function containsSecret(error: unknown, { token, body }: Sent): boolean {
 }
 
 function ignoresProxy(): boolean {
-  const isSet = (name: string) => readVariable(processVariables(), name) !== "";
+  const isSet = (name: string) => readVariable(processEnv(), name) !== "";
   return (isSet("HTTPS_PROXY") || isSet("https_proxy")) && !isSet("NODE_USE_ENV_PROXY");
 }
 

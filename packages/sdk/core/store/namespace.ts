@@ -1,5 +1,5 @@
 import { checkNamespace } from "../names.ts";
-import { processVariables } from "../platform.ts";
+import { processEnv } from "../platform.ts";
 import { isWorkerd } from "../request-scope.ts";
 import { warnOnce } from "../warn.ts";
 import type { Store } from "./store.ts";
@@ -17,24 +17,24 @@ export interface Namespace {
 }
 
 /**
- * Returns the given namespace, falling back to the store's environment variables and then the default. `maker` is the
+ * Returns the given namespace, falling back to the store's environment variables and then the default. `apiName` is the
  * public function that was called.
  *
  * @throws HoldfastError `invalid-argument` for an invalid namespace.
  */
-export function chooseNamespace(maker: string, store: Store, given: string | undefined): Namespace {
-  if (given !== undefined) return fixed(given);
-  if (store.defaultNamespace) return following(store.defaultNamespace);
-  warnOfUnusedVariable(maker);
-  return fixed(DEFAULT_NAMESPACE);
+export function chooseNamespace(apiName: string, store: Store, input: string | undefined): Namespace {
+  if (input !== undefined) return fixedNamespace(input);
+  if (store.defaultNamespace) return dynamicNamespace(store.defaultNamespace);
+  warnOfUnusedVariable(apiName);
+  return fixedNamespace(DEFAULT_NAMESPACE);
 }
 
-function fixed(namespace: string): Namespace {
+function fixedNamespace(namespace: string): Namespace {
   checkNamespace(namespace);
   return { current: () => namespace, bind: (create) => create(namespace) };
 }
 
-function following(current: () => string): Namespace {
+function dynamicNamespace(current: () => string): Namespace {
   return {
     current,
     bind(create) {
@@ -54,17 +54,17 @@ function following(current: () => string): Namespace {
 }
 
 /** Warns if this client ignores `HOLDFAST_NAMESPACE`. The CLI honors it, so it wouldn't see this client's locks. */
-function warnOfUnusedVariable(maker: string): void {
+function warnOfUnusedVariable(apiName: string): void {
   // workerd loads `process` on first use, which consumes most of the free plan's per-request CPU limit.
   if (isWorkerd()) return;
-  const variable = readNamespaceVariable(processVariables());
+  const variable = readNamespaceVariable(processEnv());
   if (variable === "" || variable === DEFAULT_NAMESPACE) return;
-  const isClass = /^[A-Z]/.test(maker);
+  const isClass = /^[A-Z]/.test(apiName);
   const where = isClass
-    ? `pass ${maker} a createLocks({ store, namespace }) client`
+    ? `pass ${apiName} a createLocks({ store, namespace }) client`
     : "pass the namespace option";
   warnOnce(
-    `${NAMESPACE_VARIABLE} is ignored because ${maker}'s database is set in code. The namespace is ` +
+    `${NAMESPACE_VARIABLE} is ignored because ${apiName}'s database is set in code. The namespace is ` +
       `"${DEFAULT_NAMESPACE}". To set it, ${where}.`,
   );
 }

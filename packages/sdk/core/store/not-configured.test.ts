@@ -1,9 +1,9 @@
 import { expect, it, vi } from "vitest";
-import { foundNoDatabase } from "./not-configured.ts";
+import { noDatabaseError } from "./not-configured.ts";
 
 it("names the option env in a Deno without process, unless it was given", () => {
   vi.stubGlobal("Deno", {}).stubGlobal("process", undefined);
-  const [without, given] = [undefined, {}].map((env) => foundNoDatabase("createOnce", env).message);
+  const [without, given] = [undefined, {}].map((env) => noDatabaseError("createOnce", env).message);
   vi.unstubAllGlobals();
   expect(without).toContain("Deno.env.toObject() as the env option");
   expect(without).not.toContain("not set");

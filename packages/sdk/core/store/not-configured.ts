@@ -3,7 +3,7 @@ import {
   detectPlatform,
   hasProcess,
   type Platform,
-  processVariables,
+  processEnv,
   readVariable,
   variableNames,
 } from "../platform.ts";
@@ -34,8 +34,8 @@ const STORE_FUNCTIONS: Readonly<Record<string, string>> = {
   lockRoute: "(c) => durableObjectStore(c.env.HOLDFAST)",
 };
 
-function adviseObject(maker: string): string {
-  const store = STORE_FUNCTIONS[maker];
+function durableObjectAdvice(apiName: string): string {
+  const store = STORE_FUNCTIONS[apiName];
   const how = store ? `, using a function: { store: ${store} }` : "";
   return `To use a Durable Object, pass durableObjectStore(env.HOLDFAST) as the store option${how}.`;
 }
@@ -48,22 +48,22 @@ export function notConfigured(problem: string): HoldfastError {
 /**
  * Creates the error for when the environment specifies no database.
  *
- * @param maker - The public function that was called.
+ * @param apiName - The public function that was called.
  * @param env - Its `env` option, if any.
  */
-export function foundNoDatabase(maker: string, env: object | undefined): HoldfastError {
+export function noDatabaseError(apiName: string, env: object | undefined): HoldfastError {
   if (hasObjectBinding(env))
-    return invalid(`${maker} found no database, only a HOLDFAST binding. ${adviseObject(maker)}`);
+    return invalid(`${apiName} found no database, only a HOLDFAST binding. ${durableObjectAdvice(apiName)}`);
   if (env === undefined && detectPlatform() === "deno" && !hasProcess())
     return invalid(
-      `${maker} found no database: this Deno version has no process.env. Pass Deno.env.toObject() as the env option.`,
+      `${apiName} found no database: this Deno version has no process.env. Pass Deno.env.toObject() as the env option.`,
     );
   const sentences = [
-    `${maker} found no database: ${UPSTASH_VARIABLES.url} and ${UPSTASH_VARIABLES.token} are not set.`,
+    `${apiName} found no database: ${UPSTASH_VARIABLES.url} and ${UPSTASH_VARIABLES.token} are not set.`,
     env === undefined &&
       detectPlatform() === "workers" &&
-      `Pass the Worker's variables: ${maker}({ env }). ${adviseObject(maker)}`,
-    describeOthers(env ?? processVariables()),
+      `Pass the Worker's variables: ${apiName}({ env }). ${durableObjectAdvice(apiName)}`,
+    describeOthers(env ?? processEnv()),
   ];
   return notConfigured(sentences.filter(Boolean).join(" "));
 }

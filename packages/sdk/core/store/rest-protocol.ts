@@ -22,7 +22,7 @@ export function restListen(fetch: typeof globalThis.fetch, url: string, token: s
     "content-type": "application/json",
   };
   const currentStreams = perRequest(() => new Set<AbortSignal>());
-  return async (channel, { ready, heard }, signal) => {
+  return async (channel, { ready, heard: onMessage }, signal) => {
     const streams = currentStreams();
     if (streams.size >= MAX_STREAMS) return;
     streams.add(signal);
@@ -33,7 +33,7 @@ export function restListen(fetch: typeof globalThis.fetch, url: string, token: s
       );
       const prefix = `message,${channel},`;
       const onData = (data: string) => {
-        if (data.startsWith(prefix)) heard(data.slice(prefix.length));
+        if (data.startsWith(prefix)) onMessage(data.slice(prefix.length));
         else if (data.startsWith(`subscribe,${channel},`)) ready();
       };
       if (ok && body) await readEventStream(body, onData, signal);
@@ -48,8 +48,8 @@ export function restListen(fetch: typeof globalThis.fetch, url: string, token: s
  *
  * @returns undefined if the JSON doesn't match the protocol.
  */
-export function restReplies(answer: unknown, count: number): readonly CommandReply[] | undefined {
-  const rows: readonly unknown[] = count > 1 && Array.isArray(answer) ? answer : [answer];
+export function restReplies(json: unknown, count: number): readonly CommandReply[] | undefined {
+  const rows: readonly unknown[] = count > 1 && Array.isArray(json) ? json : [json];
   const replies = rows.flatMap((row) => decodeRow(row) ?? []);
   const [first] = replies;
   return replies.length === count || (rows.length === 1 && first && "error" in first) ? replies : undefined;

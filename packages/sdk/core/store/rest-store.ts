@@ -1,7 +1,7 @@
 import { checkKnown } from "../check.ts";
 import type { Clock } from "../clock.ts";
 import { HoldfastError, invalid } from "../errors.ts";
-import { processVariables } from "../platform.ts";
+import { processEnv } from "../platform.ts";
 import { cloudflareError } from "./cloudflare-error.ts";
 import {
   type ParsedTiming,
@@ -14,11 +14,11 @@ import {
 import { checkToken, checkUrl } from "./credentials.ts";
 import { deferredStore, type EndpointStore } from "./deferred-store.ts";
 import { type Answer, fetchText, platformFetch, postRequest, retryAfterMs } from "./exchange.ts";
-import { foundNoDatabase, notConfigured } from "./not-configured.ts";
-import { explained, withoutToken } from "./redact.ts";
+import { noDatabaseError, notConfigured } from "./not-configured.ts";
+import { withExplanation, withoutToken } from "./redact.ts";
 import type { SendOutcome } from "./replies.ts";
 import { joinUrl, restListen, restReplies } from "./rest-protocol.ts";
-import { isQuotaError, serverWords } from "./server-error.ts";
+import { isQuotaError, safeServerMessage } from "./server-error.ts";
 import type { Store } from "./store.ts";
 import { traitsOf } from "./traits.ts";
 import { findDatabase, readNamespace, UPSTASH_VARIABLES } from "./variables.ts";
@@ -61,22 +61,22 @@ export function restStore(options: RestStoreOptions = {}): Store {
 
 const KNOWN = ["url", "token", "env", "fetch", "timeoutMs", "retry", "acks", "clock"];
 
-/** Like `restStore`, for a client's default store. `maker` is the public function that was called. */
-export function createRestStore(maker: string, options: RestStoreOptions): Store {
+/** Like `restStore`, for a client's default store. `apiName` is the public function that was called. */
+export function createRestStore(apiName: string, options: RestStoreOptions): Store {
   const { url, token, env, fetch, ...rest } = checkKnown(options, KNOWN, "restStore option");
   if (fetch !== undefined && typeof fetch !== "function")
     throw invalid("restStore: fetch must be a function.");
   if (env !== undefined && (typeof env !== "object" || env === null))
-    throw invalid(`${maker}: env must be an object, such as a Worker's env.`);
+    throw invalid(`${apiName}: env must be an object, such as a Worker's env.`);
   const timing = parseStoreTiming("restStore", rest);
 
   // An explicit but empty option doesn't fall back to the environment, which might specify a different database.
-  if (!("url" in options || "token" in options)) return storeOfVariables(maker, env, fetch, timing);
+  if (!("url" in options || "token" in options)) return storeFromEnv(apiName, env, fetch, timing);
 
   if (env !== undefined) throw invalid("restStore: don't combine env with url or token.");
-  const given = { url: givenText("url", url), token: givenText("token", token) };
-  const href = given.url && checkUrl(given.url, UPSTASH_VARIABLES.url);
-  const bearer = checkToken(given.token, UPSTASH_VARIABLES.token);
+  const input = { url: trimOption("url", url), token: trimOption("token", token) };
+  const href = input.url && checkUrl(input.url, UPSTASH_VARIABLES.url);
+  const bearer = checkToken(input.token, UPSTASH_VARIABLES.token);
   if (href && bearer) return { ...storeAt(href, bearer, fetch, timing), reportsRetries: true };
   const missing = href ? "token" : "url";
   return deferredStore(() => {
@@ -85,17 +85,17 @@ export function createRestStore(maker: string, options: RestStoreOptions): Store
 }
 
 /** Configures the store from environment variables on its first call, after which the namespace is fixed too. */
-function storeOfVariables(
-  maker: string,
+function storeFromEnv(
+  apiName: string,
   env: object | undefined,
   fetch: typeof globalThis.fetch | undefined,
   timing: ParsedTiming,
 ): Store {
-  const variables = () => env ?? processVariables();
+  const variables = () => env ?? processEnv();
   let namespace: string | undefined;
   const store = deferredStore(() => {
     const found = findDatabase(variables());
-    if (!found) throw foundNoDatabase(maker, env);
+    if (!found) throw noDatabaseError(apiName, env);
     const url = checkUrl(found.url, found.names.url);
     const token = checkToken(found.token, found.names.token);
     namespace = readNamespace(variables());
@@ -105,7 +105,7 @@ function storeOfVariables(
 }
 
 /** Trims whitespace and byte-order marks from a pasted value. Returns "" if it's missing. */
-function givenText(name: string, value: unknown): string {
+function trimOption(name: string, value: unknown): string {
   if (value === undefined || value === null) return "";
   if (typeof value !== "string") throw invalid(`restStore: ${name} must be a string.`);
   return value.trim();
@@ -131,11 +131,11 @@ function storeAt(
       const [single, ...others] = commands;
       const pipelined = others.length > 0;
       const request = postRequest({ ...headers }, JSON.stringify(pipelined ? commands : single), signal());
-      const answer = await fetchText(fetch, pipelined ? joinUrl(url, "pipeline") : url, request);
-      if ("retry" in answer) return [answer];
+      const response = await fetchText(fetch, pipelined ? joinUrl(url, "pipeline") : url, request);
+      if ("retry" in response) return [response];
       headers["upstash-sync-token"] =
-        answer.headers.get("upstash-sync-token") ?? headers["upstash-sync-token"];
-      return decode(answer, timing.clock, commands, token, hasPath);
+        response.headers.get("upstash-sync-token") ?? headers["upstash-sync-token"];
+      return decode(response, timing.clock, commands, token, hasPath);
     },
     host,
     opensConnections: true,
@@ -170,8 +170,8 @@ function decode(
   const isQuoted = line !== "" && status < 500;
   const blocked = replies ? "" : cloudflareError(text);
   const describe = () =>
-    explained(
-      `HTTP ${status}${isQuoted ? ` (${serverWords(line, [token, ...commands.flat()])})` : ""}`,
+    withExplanation(
+      `HTTP ${status}${isQuoted ? ` (${safeServerMessage(line, [token, ...commands.flat()])})` : ""}`,
       blocked,
     );
   if (status === 413) return [{ error: `ERR max request size exceeded: ${describe()}` }];

@@ -1,10 +1,10 @@
 import { checkKnown, checkMs, checkWhole } from "../check.ts";
-import { attemptMs, MAX_TIMER_MS } from "../clock.ts";
+import { MAX_TIMER_MS, tryTimeoutMs } from "../clock.ts";
 import { LAST_TRY_MS, type Schedule } from "./schedule.ts";
 import type { RunOptions } from "./store.ts";
 
 /** Minimum total time for a request's attempts. Even a call that doesn't wait needs time to get a response. */
-const ANSWER_MS = 5000;
+const MIN_REPLY_MS = 5000;
 
 /** How a store retries after a missing response, HTTP 429 or 5xx, or a temporary rejection. */
 export interface RetryPolicy {
@@ -46,9 +46,9 @@ export function parseRetryPolicy(policy: RetryPolicy = {}): Required<RetryPolicy
  */
 export function scheduleOf(policy: Required<RetryPolicy>, timeoutMs: number, options: RunOptions): Schedule {
   const { budgetMs = Number.POSITIVE_INFINITY, patienceMs, attemptMs: firstTryMs = timeoutMs } = options;
-  const isRepeated = policy.retries > 0;
-  const callerMs = Math.max(patienceMs ?? Number.POSITIVE_INFINITY, ANSWER_MS, timeoutMs);
-  const hasLastTry = isRepeated && (patienceMs ?? 0) > 0 && budgetMs >= 2 * LAST_TRY_MS;
+  const canRetry = policy.retries > 0;
+  const callerMs = Math.max(patienceMs ?? Number.POSITIVE_INFINITY, MIN_REPLY_MS, timeoutMs);
+  const hasLastTry = canRetry && (patienceMs ?? 0) > 0 && budgetMs >= 2 * LAST_TRY_MS;
   const lastTryMs = hasLastTry ? LAST_TRY_MS : 0;
   return {
     retries: policy.retries,
@@ -57,7 +57,7 @@ export function scheduleOf(policy: Required<RetryPolicy>, timeoutMs: number, opt
     deadlineMs: Math.min(callerMs + lastTryMs, budgetMs),
     lastTryMs,
     // Leave time to retry a lost request.
-    firstTryMs: isRepeated ? Math.min(firstTryMs, attemptMs(callerMs)) : firstTryMs,
+    firstTryMs: canRetry ? Math.min(firstTryMs, tryTimeoutMs(callerMs)) : firstTryMs,
     maxTryMs: timeoutMs,
     spread: options.spread,
   };

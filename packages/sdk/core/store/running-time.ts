@@ -1,4 +1,4 @@
-import { atMost, type Clock, elapsedMs, type Instant, systemClock } from "../clock.ts";
+import { type Clock, elapsedMs, type Instant, raceTimeout, systemClock } from "../clock.ts";
 import { isWorkerd } from "../request-scope.ts";
 
 // Time when the process couldn't run isn't the database's fault, so it doesn't count against deadlines. Leases still
@@ -16,7 +16,7 @@ export function runningMs(clock: Clock, started: Instant): number {
 }
 
 /** Call after an attempt or delay that was due to end at `dueMs`. If it was stalled, the overrun isn't counted. */
-export function forgiveDelay(clock: Clock, started: Instant, dueMs: number): void {
+export function excludeStall(clock: Clock, started: Instant, dueMs: number): void {
   if (runningMs(clock, started) - dueMs > LATE_MS) uncounted.set(started, elapsedMs(clock, started) - dueMs);
 }
 
@@ -37,7 +37,7 @@ export async function wasClockBehind(
 ): Promise<boolean> {
   const before = clock.now();
   // Avoid `clock`, whose timers may be unreliable.
-  const hasEnded = await atMost(
+  const hasEnded = await raceTimeout(
     systemClock,
     ABORT_WAIT_MS,
     Promise.allSettled([aborted]),

@@ -16,7 +16,7 @@ export class ScriptLoading {
   #own: { readonly ended: Promise<true>; end(): void } | undefined;
   /** The loader that this call timed out waiting for. */
   #overdue: Promise<true> | undefined;
-  #hasMetMissingScript = false;
+  #hasSeenNoScript = false;
 
   constructor(loaders: Loaders, digest: string, waitFor: WaitFor) {
     this.#loaders = loaders;
@@ -38,8 +38,8 @@ export class ScriptLoading {
    */
   async mustSendSource(): Promise<boolean> {
     // This is the second miss, so send the source. In a cluster, the loader may have sent it to a different node.
-    if (this.#hasMetMissingScript) return true;
-    this.#hasMetMissingScript = true;
+    if (this.#hasSeenNoScript) return true;
+    this.#hasSeenNoScript = true;
     for (let loader = this.#otherLoader(); loader; loader = this.#otherLoader())
       if (await this.#hasEndedInTime(loader)) return false;
     this.#lead();

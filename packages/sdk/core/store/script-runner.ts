@@ -1,8 +1,8 @@
-import { atMost, type Clock, type Instant, instant } from "../clock.ts";
-import { withCaller } from "../errors.ts";
+import { type Clock, type Instant, instant, raceTimeout } from "../clock.ts";
+import { recaptureStack } from "../errors.ts";
 import type { Acks } from "./acks.ts";
 import type { NextCommand, Replies } from "./replies.ts";
-import { forgiveDelay, runningMs } from "./running-time.ts";
+import { excludeStall, runningMs } from "./running-time.ts";
 import { type Loaders, ScriptLoading } from "./script-loading.ts";
 import { serverError } from "./server-error.ts";
 import { KEY_LOCKING, type Reply, type RunOptions, type Script } from "./store.ts";
@@ -11,7 +11,7 @@ import type { ServerTraits } from "./traits.ts";
 export interface ScriptServer {
   readonly clock: Clock;
   /** Sends commands, measuring time limits from `started`. */
-  ask(
+  request(
     command: readonly string[],
     options: RunOptions,
     started: Instant,
@@ -43,13 +43,13 @@ export async function runScript(
   args: readonly string[],
   options: RunOptions,
 ): Promise<Reply> {
-  const { clock, ask, traits, acks } = server;
+  const { clock, request, traits, acks } = server;
   const started = instant(clock);
   const loading = new ScriptLoading(server.loaders(), script.digest, async (loader) => {
     const atMs = runningMs(clock, started);
     const limitMs = Math.min(((options.budgetMs ?? Number.POSITIVE_INFINITY) - atMs) / 2, MAX_LOAD_WAIT_MS);
-    const hasEnded = await atMost(clock, limitMs, loader, options.signal, options.background);
-    forgiveDelay(clock, started, atMs + limitMs);
+    const hasEnded = await raceTimeout(clock, limitMs, loader, options.signal, options.background);
+    excludeStall(clock, started, atMs + limitMs);
     return hasEnded;
   });
   const isLoaded = () => traits.loaded?.has(script.digest) === true;
@@ -57,9 +57,9 @@ export async function runScript(
     const ack =
       script.acknowledged &&
       acks &&
-      (await acks.begin((command, next) => ask(command, options, started, next), traits));
+      (await acks.begin((command, next) => request(command, options, started, next), traits));
     const send = (verb: string, text: string) =>
-      ask([verb, text, String(keys.length), ...keys, ...args], options, started, ack?.command);
+      request([verb, text, String(keys.length), ...keys, ...args], options, started, ack?.command);
 
     const following = isLoaded() ? undefined : loading.follow();
     if (following) await following;
@@ -81,13 +81,13 @@ export async function runScript(
         ack?.check(next, script.acknowledged?.(reply.result, args) === true, options);
         return reply.result;
       }
-      if (!locksKeys || !noteKeyLockingRefusal(traits, script, reply.error))
+      if (!locksKeys || !recordKeyLockingRejection(traits, script, reply.error))
         throw serverError(script.name, reply.error, [...keys, ...args]);
       // The script already ran up to the rejected key, so report a retry.
       if (REFUSES_KEY.test(reply.error)) options.onRetry?.({ attempt: 1, delayMs: 0, reason: "status" });
     }
   } catch (error) {
-    throw withCaller(error, options);
+    throw recaptureStack(error, options);
   } finally {
     loading.end();
   }
@@ -98,7 +98,7 @@ function mayLockKeys(traits: ServerTraits, script: Script): boolean {
 }
 
 /** Detects and records a rejection of key locking, for this script or all scripts. */
-function noteKeyLockingRefusal(traits: ServerTraits, script: Script, error: string): boolean {
+function recordKeyLockingRejection(traits: ServerTraits, script: Script, error: string): boolean {
   if (REFUSES_KEY.test(error)) traits.unlocked = new Set(traits.unlocked).add(script.digest);
   else if (REFUSES_KEY_LOCKING.test(error)) traits.refusesKeyLocking = true;
   else return false;

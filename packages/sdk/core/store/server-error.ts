@@ -168,7 +168,7 @@ export function combineOutcomes([first, next]: readonly SendOutcome[]): TryOutco
 }
 
 /** Names the denied command, but omits key and channel names, which may be confidential. */
-function missingRight(line: string): string {
+function missingPermission(line: string): string {
   const [, name, kind = "command"] =
     /(?:permissions|can't).*?(?: '(.*)')? (command|key|channel)/.exec(line) ?? [];
   return `the token or user isn't allowed to use ${(kind === "command" && name) || `a ${kind}`}; grant full access, or use the ACL in docs/guides/stores.md`;
@@ -181,7 +181,7 @@ const SENTENCE_WORD = /^\(?(?!password|pwd|secret)([a-z-]+('[st])?|\d+|…)?[).,
  * Returns the start of a server error, up to the first token that isn't plain prose. The rest could include a proxy's
  * database credentials in any format.
  */
-export function serverWords(line: string, sent: readonly string[]): string {
+export function safeServerMessage(line: string, sent: readonly string[]): string {
   const words = redact(line, sent).split(" ");
   const end = words.findIndex((word) => !SENTENCE_WORD.test(word));
   return (end < 0 ? words : [...words.slice(0, end), "…"]).join(" ");
@@ -210,10 +210,10 @@ export function serverError(script: string, line: string, sent?: readonly string
   }
   const { match, rest, code, reason, advice, retry } = rule;
   // Keep the code alone in its parentheses, because other copies of this package match on it.
-  const words = sent && rest ? ` The server said "${match}${serverWords(rest, sent)}".` : "";
+  const words = sent && rest ? ` The server said "${match}${safeServerMessage(rest, sent)}".` : "";
   const message = advice
     ? `${failed} (${match}): ${advice}.${words}`
-    : `${failed} (NOPERM): ${missingRight(line)}.`;
+    : `${failed} (NOPERM): ${missingPermission(line)}.`;
   if (/LOADING|DOWN/.test(match)) return new OutageError(code, message);
   if (match === "CROSSSLOT") return new CrossSlotError(code, message);
   // Upstash uses the same error for oversized requests and replies, but rejects a reply after the script has run.

@@ -17,19 +17,19 @@ export interface StoreOption {
 export const STORE_OPTION: readonly string[] = ["store", "env"];
 
 /**
- * Returns the configured or default store. `maker` is the public function that was called.
+ * Returns the configured or default store. `apiName` is the public function that was called.
  *
  * @throws HoldfastError `invalid-argument` if `store` isn't a store. This includes `store: undefined`, because the
  * environment might specify an unintended database, where locks wouldn't exclude anyone.
  */
-export function chooseStore(maker: string, options: StoreOption): Store {
-  const needs = `${maker} needs a store: { store: restStore({ url, token }) }`;
+export function chooseStore(apiName: string, options: StoreOption): Store {
+  const needs = `${apiName} needs a store: { store: restStore({ url, token }) }`;
   if (!isOptions(options)) throw wrongClient(needs, options);
   const { store, env } = options;
-  if (!("store" in options)) return createRestStore(maker, env === undefined ? {} : { env });
+  if (!("store" in options)) return createRestStore(apiName, env === undefined ? {} : { env });
   if (typeof store?.run !== "function") throw wrongClient(needs, store);
   if (env !== undefined)
-    throw invalid(`${maker} takes store or env, not both: env is for the default store.`);
+    throw invalid(`${apiName} takes store or env, not both: env is for the default store.`);
   return store;
 }
 

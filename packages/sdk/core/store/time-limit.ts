@@ -1,4 +1,4 @@
-import { atMost, type Clock } from "../clock.ts";
+import { type Clock, raceTimeout } from "../clock.ts";
 import { unitHint } from "../errors.ts";
 import { isWorkerd } from "../request-scope.ts";
 import type { TryFailure } from "./retry.ts";
@@ -23,23 +23,23 @@ export async function withTimeLimit<T extends object>(
   signal?.throwIfAborted();
   let controller: AbortController | undefined;
   let isStopped = false;
-  const answer = work(() => {
+  const pending = work(() => {
     controller ??= new AbortController();
     if (isStopped) controller.abort();
     return controller.signal;
   });
-  let inTime: T | undefined;
+  let result: T | undefined;
   try {
-    inTime = await atMost(clock, limitMs, answer, signal, background);
+    result = await raceTimeout(clock, limitMs, pending, signal, background);
   } finally {
-    if (!inTime) {
+    if (!result) {
       isStopped = true;
       controller?.abort();
     }
   }
-  if (inTime) return inTime;
+  if (result) return result;
   const hint = unitHint(limitMs) || (isWorkerd() ? WORKER_HINT : "");
   const timeout: TryFailure = { retry: "timeout", text: `timed out after ${Math.round(limitMs)} ms${hint}` };
-  const wasBehind = isWorkerClock(clock) && (await wasClockBehind(clock, answer, background));
+  const wasBehind = isWorkerClock(clock) && (await wasClockBehind(clock, pending, background));
   return wasBehind ? { ...timeout, wasClockBehind: true } : timeout;
 }

@@ -5,43 +5,43 @@ import { listedForMs } from "../schedule/retention.ts";
 export type Occurrence = Extract<Task, { job: string }>;
 
 /** ARGV for `begin.lua`. */
-export function beginArguments(ask: BeginAsk): (string | number)[] {
-  const task = ask.task as Occurrence;
+export function beginArguments(request: BeginAsk): (string | number)[] {
+  const task = request.task as Occurrence;
   return [
-    ask.fence,
-    ask.round,
-    ask.lock,
-    ask.attempts,
-    ask.lockAtMostForMs,
-    ask.lockAtLeastForMs,
-    ask.keepForMs,
-    ask.scheduledAt ?? "-",
-    ask.schedule ?? "",
-    ask.timeZone ?? "",
-    encodeDetails(task, ask.host, ask.metadata, null),
-    ask.fingerprint,
-    ask.id,
-    ...[ask.held, ask.ends.running, ask.ends.busy].map(Number),
+    request.fence,
+    request.round,
+    request.lock,
+    request.attempts,
+    request.lockAtMostForMs,
+    request.lockAtLeastForMs,
+    request.keepForMs,
+    request.scheduledAt ?? "-",
+    request.schedule ?? "",
+    request.timeZone ?? "",
+    encodeDetails(task, request.host, request.metadata, null),
+    request.fingerprint,
+    request.id,
+    ...[request.held, request.ends.running, request.ends.busy].map(Number),
     task.occurrence,
-    listedForMs(ask),
-    ask.missedAfterMs ?? 0,
+    listedForMs(request),
+    request.missedAfterMs ?? 0,
   ];
 }
 
 /** ARGV for `finish.lua`. */
-export function finishArguments(ask: FinishAsk): (string | number)[] {
-  const task = ask.task as Occurrence;
+export function finishArguments(request: FinishAsk): (string | number)[] {
+  const task = request.task as Occurrence;
   return [
-    ask.fence,
-    ask.round,
-    ask.state,
-    ask.result ?? "",
-    Number(ask.remembered),
-    ask.error ?? "",
-    ask.keepForMs,
-    encodeDetails(task, ask.host, ask.metadata, ask.error),
-    ask.lockAtMostForMs,
-    ask.resultTypes ?? "",
+    request.fence,
+    request.round,
+    request.state,
+    request.result ?? "",
+    Number(request.remembered),
+    request.error ?? "",
+    request.keepForMs,
+    encodeDetails(task, request.host, request.metadata, request.error),
+    request.lockAtMostForMs,
+    request.resultTypes ?? "",
   ];
 }
 

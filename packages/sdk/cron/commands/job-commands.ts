@@ -9,14 +9,14 @@ import {
   decodeReopen,
   type FoundJob,
   isUnlisted,
-  newerFormat,
+  newerFormatError,
 } from "../../runs/commands/replies.ts";
 import { sendScript } from "../../runs/commands/send-script.ts";
 import type { CronCommands, JobHistory, Reopened, Task } from "../../runs/commands/task-commands.ts";
 import type { InspectsLocks } from "../../runs/commands/task-reader.ts";
 import { listedForMs } from "../schedule/retention.ts";
 import { beginArguments, finishArguments } from "./arguments.ts";
-import { createJobList, isThere } from "./job-list.ts";
+import { createJobList, jobExists } from "./job-list.ts";
 import { readJobs } from "./job-overview.ts";
 import { createReader, type Reader } from "./job-reader.ts";
 import { beginScript, finishScript, removeJobScript, reopenScript } from "./scripts.generated.ts";
@@ -27,40 +27,45 @@ import { beginScript, finishScript, removeJobScript, reopenScript } from "./scri
 export function jobCommands(store: Store, namespace: string, locks?: InspectsLocks): CronCommands {
   if (isCronStore(store)) {
     const own = store.cronCommands(store, namespace, locks);
-    return { ...own, begin: (ask, options) => own.begin({ ...ask, listedMs: listedForMs(ask) }, options) };
+    return {
+      ...own,
+      begin: (request, options) => own.begin({ ...request, listedMs: listedForMs(request) }, options),
+    };
   }
 
   const reader = createReader(store, namespace, locks);
   const list = createJobList(store, namespace);
 
   return {
-    async begin(ask, options) {
-      const keys = taskKeys(namespace, ask.task);
-      const reply = await sendScript(store, beginScript, keys, beginArguments(ask), options);
+    async begin(request, options) {
+      const keys = taskKeys(namespace, request.task);
+      const reply = await sendScript(store, beginScript, keys, beginArguments(request), options);
       const begun = decodeBegin(reply);
-      if (isUnlisted(reply)) await list.noteStart(ask, options);
+      if (isUnlisted(reply)) await list.recordStart(request, options);
       return begun;
     },
-    async finish(ask, options) {
-      const keys = taskKeys(namespace, ask.task);
-      const reply = decodeFinish(await sendScript(store, finishScript, keys, finishArguments(ask), options));
-      await list.noteEnd(ask, options);
+    async finish(request, options) {
+      const keys = taskKeys(namespace, request.task);
+      const reply = decodeFinish(
+        await sendScript(store, finishScript, keys, finishArguments(request), options),
+      );
+      await list.recordEnd(request, options);
       return reply;
     },
-    async look(ask, options) {
-      const { now, found } = await reader.tasks(ask.tasks, ask.results, options);
+    async look(request, options) {
+      const { now, found } = await reader.tasks(request.tasks, request.results, options);
       return { now, records: found.map((task) => task?.record ?? null) };
     },
     async history({ job, limit }, options) {
       const [found] = await readJobs(reader, [job], limit, options);
-      if (!found || found.unknown) throw newerFormat();
+      if (!found || found.unknown) throw newerFormatError();
       return toHistory(found);
     },
     async jobs({ prefix, cursor, limit }, options) {
       const { names, cursor: next } = await list.page(prefix, cursor, options);
       const jobs = await readJobs(reader, names, limit, options);
-      const removedJobs = jobs.filter((job) => !isThere(job)).map(({ job }) => job);
-      const shown = jobs.filter(isThere);
+      const removedJobs = jobs.filter((job) => !jobExists(job)).map(({ job }) => job);
+      const shown = jobs.filter(jobExists);
       return {
         jobs: shown.map((found) => ({ job: found.job, ...toHistory(found) })),
         cursor: await list.remove(removedJobs, next, options),

@@ -15,7 +15,7 @@ const NAMES_PER_PAGE = 100;
 /** The first run after this interval adds its job to the job list again. See lib/start.lua. */
 const LISTED_FOR_MS = 1_800_000;
 /** Maximum time a run waits for its job to be listed. */
-const ADD_MS = 2000;
+const WRITE_TIMEOUT_MS = 2000;
 const FAILURES_KEPT_MS = 86_400_000;
 /** Fits about 200 failures. Beyond that, the lock service reads all jobs. */
 const MAX_FAILURES_BYTES = 8000;
@@ -28,7 +28,7 @@ export function findNewFailures(before: string, now: string): string[] {
 }
 
 /** Whether so many failures were recorded between two reads that the earliest may have been dropped. */
-export function mayLackFailures(before: string, now: string): boolean {
+export function mayHaveMissedFailures(before: string, now: string): boolean {
   const [latestKnown = ""] = before.split("\n", 1);
   if (latestKnown !== "" && now.includes(latestKnown)) return false;
   // Only whole lines are kept, so a full list can be shorter than its limit.
@@ -36,7 +36,7 @@ export function mayLackFailures(before: string, now: string): boolean {
 }
 
 /** Whether the job has any data. For jobs in a newer format, only the name is known. */
-export function isThere(job: FoundJob): boolean {
+export function jobExists(job: FoundJob): boolean {
   return job.unknown || job.schedule !== null || job.runs.length > 0;
 }
 
@@ -47,9 +47,9 @@ export function createJobList(store: Store, namespace: string) {
    * Returns the script's reply, or `undefined` on failure. Errors are ignored because runs don't depend on the list,
    * read-only tokens can't write it, and the next call repairs it.
    */
-  async function write(what: string, ms: number, words: readonly string[], options: RunOptions) {
-    if (words.length === 0) return [];
-    return sendScript(store, updateListScript, keys, [what, ms, ...words], options).then(
+  async function write(action: string, ms: number, values: readonly string[], options: RunOptions) {
+    if (values.length === 0) return [];
+    return sendScript(store, updateListScript, keys, [action, ms, ...values], options).then(
       decodeTexts,
       () => undefined,
     );
@@ -59,11 +59,11 @@ export function createJobList(store: Store, namespace: string) {
     await write(
       "drop",
       0,
-      found.filter((job) => !isThere(job)).map(({ job }) => job),
+      found.filter((job) => !jobExists(job)).map(({ job }) => job),
       options,
     );
   }
-  const listed = async (prefix: string, offset: number, count: number, options: RunOptions) => {
+  const readList = async (prefix: string, offset: number, count: number, options: RunOptions) => {
     const [scanned = "", ...names] = decodeTexts(
       await sendScript(store, readListScript, keys, [prefix, offset, count], options),
     );
@@ -71,30 +71,30 @@ export function createJobList(store: Store, namespace: string) {
   };
   /** @param ms How long to keep the jobs listed. */
   async function add(jobs: readonly string[], ms: number, options: RunOptions): Promise<void> {
-    const briefly = { ...options, budgetMs: ADD_MS };
-    const toCheck = await write("add", ms + LISTED_FOR_MS, jobs, briefly);
-    await dropExpired(toCheck ?? [], briefly).catch(() => {});
+    const addOptions = { ...options, budgetMs: WRITE_TIMEOUT_MS };
+    const toCheck = await write("add", ms + LISTED_FOR_MS, jobs, addOptions);
+    await dropExpired(toCheck ?? [], addOptions).catch(() => {});
   }
 
   return {
     add,
-    noteStart(ask: BeginAsk, options: RunOptions): Promise<void> {
-      const { job } = ask.task as Occurrence;
-      return add([job], Math.max(ask.keepForMs, ask.lockAtMostForMs, listedForMs(ask)), options);
+    recordStart(request: BeginAsk, options: RunOptions): Promise<void> {
+      const { job } = request.task as Occurrence;
+      return add([job], Math.max(request.keepForMs, request.lockAtMostForMs, listedForMs(request)), options);
     },
     /** Logs a failed run. Errors are ignored because the failure is already stored and will be found later anyway. */
-    async noteEnd({ task, state, fence, round }: FinishAsk, options: RunOptions): Promise<void> {
+    async recordEnd({ task, state, fence, round }: FinishAsk, options: RunOptions): Promise<void> {
       if (state !== "failed") return;
       const { job } = task as Occurrence;
       const args = [`${fence}.${round} ${encodeName(job)}`, FAILURES_KEPT_MS, MAX_FAILURES_BYTES];
       await sendScript(store, noteFailureScript, [failuresKey(namespace)], args, {
         ...options,
-        budgetMs: ADD_MS,
+        budgetMs: WRITE_TIMEOUT_MS,
       }).catch(() => {});
     },
     /** Returns the first `count` listed names, without a scan. */
     async names(count: number, options: RunOptions): Promise<string[]> {
-      return (await listed("", 0, count, options)).names;
+      return (await readList("", 0, count, options)).names;
     },
     /** Removes jobs that no longer exist. Returns the cursor of the next page, adjusted for the removed entries. */
     async remove(jobs: readonly string[], cursor: string, options: RunOptions): Promise<string> {
@@ -107,14 +107,14 @@ export function createJobList(store: Store, namespace: string) {
       let from = cursor;
       if (cursor === "0" || cursor.startsWith(".")) {
         const offset = Number(cursor.slice(1));
-        const page = await listed(prefix, offset, NAMES_PER_PAGE, options);
+        const page = await readList(prefix, offset, NAMES_PER_PAGE, options);
         if (page.names.length === NAMES_PER_PAGE)
           return { names: page.names, cursor: `.${offset + NAMES_PER_PAGE}` };
         if (page.scanned === "0") return { names: page.names, cursor: "0" };
         names.push(...page.names);
         from = page.scanned || "0";
       }
-      const more = await scanLegacyJobs(store, namespace, listed, write, from, options);
+      const more = await scanLegacyJobs(store, namespace, readList, write, from, options);
       return {
         names: [...names, ...more.names.filter((name) => name.startsWith(prefix))],
         cursor: more.cursor,

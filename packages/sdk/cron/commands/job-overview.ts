@@ -32,9 +32,9 @@ export async function readJobs(
   // determines the job's status and the previous run may have crashed.
   const hidden = latest.filter(({ runs }) => runs.length === limit && !runs.some(hasEnded));
   const hiddenNames = hidden.map(({ job }) => job);
-  const whole = await reader.jobs(hiddenNames, TASK_LIMITS.runs.max, options);
+  const fullHistories = await reader.jobs(hiddenNames, TASK_LIMITS.runs.max, options);
   return latest.map((job) => {
-    const all = whole[hidden.indexOf(job)]?.runs ?? [];
+    const all = fullHistories[hidden.indexOf(job)]?.runs ?? [];
     const wanted = [all.find(hasBegun), all.find(hasEnded)];
     const older = all.filter((run) => wanted.includes(run) && !job.runs.some(({ id }) => id === run.id));
     return { ...job, runs: [...job.runs, ...older] };

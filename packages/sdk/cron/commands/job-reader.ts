@@ -21,22 +21,22 @@ export interface Reader {
 }
 
 export function createReader(store: Store, namespace: string, locks: InspectsLocks | undefined): Reader {
-  const inScripts = createBatcher(store, namespace);
+  const inBatches = createBatcher(store, namespace);
   const readTasks = createTaskReader(store, namespace, locks);
   return {
     tasks: readTasks,
     async jobs(jobs: readonly string[], limit: number, options: RunOptions): Promise<readonly FoundJob[]> {
-      const found = await inScripts(jobs, JOBS_PER_SCRIPT, jobLock, async (part) => {
-        const keys = part.flatMap((job) => jobKeys(namespace, job));
-        return decodeHistories(await sendScript(store, historyScript, keys, [limit], options), part);
+      const found = await inBatches(jobs, JOBS_PER_SCRIPT, jobLock, async (batch) => {
+        const keys = batch.flatMap((job) => jobKeys(namespace, job));
+        return decodeHistories(await sendScript(store, historyScript, keys, [limit], options), batch);
       });
-      // The history can be outdated: see `settled`.
+      // The history can be outdated: see `reconcile`.
       const running = found.flatMap(({ runs }) => runs.filter(({ state }) => state === "running"));
       if (running.length === 0) return found;
       const { found: tasks } = await readTasks(running, false, options);
       const known = new Map(running.map((run, i) => [run, tasks[i] ?? null]));
       return found.map((job) => {
-        const runs = job.runs.flatMap((run) => settled(run, known.get(run)));
+        const runs = job.runs.flatMap((run) => reconcile(run, known.get(run)));
         const successes = runs.flatMap((run) => (run.state === "succeeded" ? (run.endedAt ?? 0) : 0));
         const lastSucceededAt = Math.max(job.lastSucceededAt ?? 0, ...successes) || null;
         return { ...job, runs, lastSucceededAt };
@@ -51,7 +51,7 @@ export function createReader(store: Store, namespace: string, locks: InspectsLoc
  *
  * @param task `undefined` if the run has ended and the history is accurate.
  */
-function settled(run: RunRecord, task: FoundTask | null | undefined): RunRecord[] {
+function reconcile(run: RunRecord, task: FoundTask | null | undefined): RunRecord[] {
   if (task === undefined || task?.record.state === "unknown") return [run];
   // A task's record outlives all its runs. If it belongs to a later run, this one didn't succeed.
   if (task === null || task.runId !== run.id) return [{ ...run, state: "abandoned" }];

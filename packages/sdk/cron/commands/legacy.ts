@@ -20,9 +20,9 @@ type ReadList = (
 ) => Promise<{ readonly names: readonly string[] }>;
 
 type WriteList = (
-  what: string,
+  action: string,
   ms: number,
-  words: readonly string[],
+  values: readonly string[],
   options: RunOptions,
 ) => Promise<unknown>;
 
@@ -30,7 +30,7 @@ type WriteList = (
 export async function scanLegacyJobs(
   store: Store,
   namespace: string,
-  listed: ReadList,
+  readList: ReadList,
   write: WriteList,
   from: string,
   options: RunOptions,
@@ -49,7 +49,7 @@ export async function scanLegacyJobs(
     cursor = next;
     if (cursor === "0") break;
   }
-  if (found.size > 0) for (const name of (await listed("", 0, -1, options)).names) found.delete(name);
+  if (found.size > 0) for (const name of (await readList("", 0, -1, options)).names) found.delete(name);
   const names = [...found];
   for (let i = 0; i < names.length; i += NAMES_PER_WRITE)
     await write("add", TASK_LIMITS.keepForMs.max, names.slice(i, i + NAMES_PER_WRITE), options);

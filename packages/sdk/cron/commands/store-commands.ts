@@ -21,14 +21,14 @@ export function storeCommands(store: Store, namespace?: string, locks?: Inspects
 }
 
 function commandsIn(store: Store, namespace: string, locks: InspectsLocks | undefined): CronCommands {
-  const ofKeys = keyCommands(store, namespace, locks);
-  const ofJobs = jobCommands(store, namespace, locks);
-  const commandsFor = (tasks: readonly Task[]) => (tasks.some((task) => "once" in task) ? ofKeys : ofJobs);
+  const forKeys = keyCommands(store, namespace, locks);
+  const forJobs = jobCommands(store, namespace, locks);
+  const commandsFor = (tasks: readonly Task[]) => (tasks.some((task) => "once" in task) ? forKeys : forJobs);
   return {
-    ...ofKeys,
-    ...ofJobs,
-    begin: async (ask, options) => commandsFor([ask.task]).begin(ask, options),
-    finish: async (ask, options) => commandsFor([ask.task]).finish(ask, options),
-    look: async (ask, options) => commandsFor(ask.tasks).look(ask, options),
+    ...forKeys,
+    ...forJobs,
+    begin: async (request, options) => commandsFor([request.task]).begin(request, options),
+    finish: async (request, options) => commandsFor([request.task]).finish(request, options),
+    look: async (request, options) => commandsFor(request.tasks).look(request, options),
   };
 }

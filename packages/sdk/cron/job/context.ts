@@ -1,18 +1,20 @@
-import { carryingDatabase } from "../../runs/attempt/carried.ts";
-import { contextWith, type StoreContextOptions } from "../../runs/context.ts";
-import { carriedJobCommands, carriesJobs } from "../commands/carried-commands.ts";
+import { combinedDatabase } from "../../runs/attempt/combined.ts";
+import { createStoreContext, type StoreContextOptions } from "../../runs/context.ts";
+import { combinedJobCommands, supportsCombinedJobs } from "../commands/combined-commands.ts";
 import { jobCommands } from "../commands/job-commands.ts";
-import { carriedRequests } from "./carried-requests.ts";
+import { combinedRequests } from "./combined-requests.ts";
 import type { JobContext } from "./requests.ts";
 
 /** Options for `createCron`. */
 export interface CronOptions extends StoreContextOptions {}
 
-/** Creates a store-backed job context. `maker` is the public function that was called. */
-export function storeContext(maker: string, options: CronOptions): JobContext {
-  const context = contextWith(maker, options, jobCommands);
-  const database = carryingDatabase(context);
-  if (!database || !carriesJobs(database.store)) return context;
-  const commands = database.namespace.bind((name) => carriedJobCommands(database.store, name, database.emit));
-  return { ...context, carriedRequests: (plan) => carriedRequests(context, database, commands, plan) };
+/** Creates a store-backed job context. `apiName` is the public function that was called. */
+export function storeContext(apiName: string, options: CronOptions): JobContext {
+  const context = createStoreContext(apiName, options, jobCommands);
+  const database = combinedDatabase(context);
+  if (!database || !supportsCombinedJobs(database.store)) return context;
+  const commands = database.namespace.bind((name) =>
+    combinedJobCommands(database.store, name, database.emit),
+  );
+  return { ...context, combinedRequests: (plan) => combinedRequests(context, database, commands, plan) };
 }

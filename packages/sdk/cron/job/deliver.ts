@@ -1,18 +1,18 @@
 import { invalid } from "../../core/errors.ts";
 import { HoldfastError, type RunOptions } from "../../core/index.ts";
 import { runCall } from "../../runs/attempt/call.ts";
-import { beginWait } from "../../runs/attempt/patience.ts";
-import type { Attempt, Ending, Plan } from "../../runs/attempt/plan.ts";
+import type { Attempt, Plan, RunResult } from "../../runs/attempt/plan.ts";
+import { startRetryWindow } from "../../runs/attempt/retry-window.ts";
 import { createStartRequests, mismatchError } from "../../runs/attempt/start.ts";
 import type { Context } from "../../runs/context.ts";
-import { FailedResponse, isUndoneResponse } from "../../runs/results/response-rule.ts";
+import { FailedResponse, isUnsuccessfulResponse } from "../../runs/results/response-rule.ts";
 import type { Missed } from "../status/missed.ts";
 import { missedBeforeId, missedBetween } from "../status/on-missed.ts";
-import { findLegacyEnding } from "./legacy.ts";
+import { findLegacyResult } from "./legacy.ts";
 import type { CronRunOptions } from "./options.ts";
 import type { Origin } from "./origin.ts";
 import { type Outcome, toOutcome } from "./outcome.ts";
-import { type ParsedRun, parseRun, parseRunBeside } from "./parse-run.ts";
+import { type ParsedRun, parseCollidingRun, parseRun } from "./parse-run.ts";
 import { perform } from "./perform.ts";
 import type { JobContext } from "./requests.ts";
 
@@ -38,44 +38,44 @@ export async function deliver<T>(
   const wallMs = context.clock.wall();
   let run = parseRun(options, wallMs, origin);
   // The CLI prints its own warning that refers to its flags.
-  if (run.isGuessed && !origin.isZoneAssumed) warnOfGuess(run);
-  const runNamed = () =>
+  if (run.isGuessed && !origin.isZoneAssumed) warnGuessedZone(run);
+  const runCurrent = () =>
     runCall(context, run.plan, fn, (plan, work) => runOccurrence(context, { ...run, plan }, work));
-  let ending: Ending<T>;
+  let runResult: RunResult<T>;
   try {
-    ending = await runNamed();
+    runResult = await runCurrent();
   } catch (error) {
     // A fingerprint mismatch means another trigger or expression claimed this occurrence. Errors from `fn` are returned
-    // as an `Ending`, so they don't reach here.
+    // as a `RunResult`, so they don't reach here.
     const isTaken =
       run.fingerprint !== "" && error instanceof HoldfastError && error.code === "kind-mismatch";
     if (!isTaken) throw error;
-    run = parseRunBeside(options, run, wallMs);
-    ending = await runNamed();
+    run = parseCollidingRun(options, run, wallMs);
+    runResult = await runCurrent();
   }
   const { task } = run;
-  const outcome = { ...task, ...toOutcome(ending, run, wallMs) };
+  const outcome = { ...task, ...toOutcome(runResult, run, wallMs) };
   if (outcome.outcome === "skipped") context.emit({ type: "run-skipped", task, why: outcome.why });
-  if (ending.state === "exhausted") context.emit({ type: "run-skipped", task, why: "exhausted" });
+  if (runResult.state === "exhausted") context.emit({ type: "run-skipped", task, why: "exhausted" });
   return outcome;
 }
 
-async function runOccurrence<T>(context: JobContext, run: ParsedRun, fn: Work<T>): Promise<Ending<T>> {
+async function runOccurrence<T>(context: JobContext, run: ParsedRun, fn: Work<T>): Promise<RunResult<T>> {
   if (run.force) await reopen(context, run);
-  const ending = await findLegacyEnding(context, run, startOptions(context, run.plan));
-  if (ending) return ending;
+  const runResult = await findLegacyResult(context, run, startOptions(context, run.plan));
+  if (runResult) return runResult;
   const at = run.occurrence.scheduledAt;
   const scheduledAt = at === undefined ? undefined : new Date(at);
   const onBegan = (attempt: number, previousAt: number | null) =>
     reportMissed(context, run, attempt, previousAt);
   return perform(context, { ...run.plan, onBegan }, async (attempt) => {
     const result = await fn({ ...run.task, scheduledAt, ...attempt });
-    if (isUndoneResponse(result)) throw new FailedResponse(result);
+    if (isUnsuccessfulResponse(result)) throw new FailedResponse(result);
     return result;
   });
 }
 
-function warnOfGuess({ task }: ParsedRun): void {
+function warnGuessedZone({ task }: ParsedRun): void {
   console.warn(
     `holdfast: the job ${JSON.stringify(task.job)} started at ${task.occurrence}, which doesn't match ` +
       "its schedule in UTC. The scheduler may use another time zone, so this is treated as a separate run. A " +
@@ -89,14 +89,14 @@ async function reopen(context: Context, { task, plan, fingerprint }: ParsedRun):
   if (!commands.reopen)
     throw invalid("force needs a backend with a reopen command: add one, or pass a new occurrence.");
   // An occurrence with this ID may belong to a different schedule.
-  const known = fingerprint === "" ? undefined : await createStartRequests(context, plan).askOnArrival();
+  const known = fingerprint === "" ? undefined : await createStartRequests(context, plan).precheck();
   if (known?.state === "mismatch") throw mismatchError(plan);
   await commands.reopen({ ...task, force: true }, startOptions(context, plan));
 }
 
 function startOptions({ clock }: Context, plan: Plan): RunOptions {
-  const whileWaiting = beginWait(clock, plan);
-  return { ...whileWaiting(), signal: plan.signal };
+  const retryOptions = startRetryWindow(clock, plan);
+  return { ...retryOptions(), signal: plan.signal };
 }
 
 function reportMissed(context: Context, run: ParsedRun, attempt: number, previousAt: number | null): void {

@@ -1,7 +1,7 @@
 import { checkMs } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
 import { DAY_MS } from "../../runs/check.ts";
-import { deriveTime, MAX_DEFAULT_SKEW_MS, MAX_USUAL_DELAY_MS, matchTime } from "../schedule/derive-time.ts";
+import { deriveTime, MAX_DEFAULT_SKEW_MS, MAX_TYPICAL_DELAY_MS, matchTime } from "../schedule/derive-time.ts";
 import { namedOccurrence, type Occurrence, occurrenceAt, occurrenceOfTick } from "../schedule/occurrence.ts";
 import { occurrenceInOtherZone } from "../schedule/other-zone.ts";
 import { parseSchedule, type Schedule } from "../schedule/schedule.ts";
@@ -31,7 +31,7 @@ export function identify(options: CronRunOptions, wallMs: number, origin: Origin
   const { skewMs, missedAfterMs = 0 } = options;
   if (skewMs !== undefined) checkMs("skewMs", skewMs, 0, DAY_MS);
   if (options.occurrence !== undefined)
-    return identifyNamed(
+    return identifyExplicit(
       options,
       namedOccurrence(options.occurrence, wallMs + (skewMs ?? MAX_DEFAULT_SKEW_MS)),
     );
@@ -44,11 +44,11 @@ export function identify(options: CronRunOptions, wallMs: number, origin: Origin
   // delay says nothing about its time zone.
   if (options.force || origin.mayBeLate) return { occurrence: occurrenceAt(time), schedule, fired };
   const lateMs = wallMs - time;
-  const namesZone = schedule.hasOwnZone || (options.timeZone !== undefined && !origin.isZoneAssumed);
-  const guessed = namesZone ? undefined : occurrenceInOtherZone(schedule, wallMs, time, skewMs);
+  const hasExplicitZone = schedule.hasOwnZone || (options.timeZone !== undefined && !origin.isZoneAssumed);
+  const guessed = hasExplicitZone ? undefined : occurrenceInOtherZone(schedule, wallMs, time, skewMs);
   if (guessed) return { occurrence: guessed, schedule, fired, lateMs, isGuessed: true };
-  const fitsNone = lateMs >= Math.max(MAX_USUAL_DELAY_MS, missedAfterMs);
-  return { occurrence: occurrenceAt(time), schedule, fired, ...(fitsNone && { lateMs }) };
+  const isOffSchedule = lateMs >= Math.max(MAX_TYPICAL_DELAY_MS, missedAfterMs);
+  return { occurrence: occurrenceAt(time), schedule, fired, ...(isOffSchedule && { lateMs }) };
 }
 
 function identifyTick({ lockAtLeastForMs }: CronRunOptions, wallMs: number): Delivery {
@@ -60,10 +60,10 @@ function identifyTick({ lockAtLeastForMs }: CronRunOptions, wallMs: number): Del
   return { occurrence: occurrenceOfTick(wallMs), schedule: undefined, fired: undefined, isTick: true };
 }
 
-function identifyNamed(options: CronRunOptions, named: Occurrence): Delivery {
-  const { scheduledAt } = named;
+function identifyExplicit(options: CronRunOptions, explicit: Occurrence): Delivery {
+  const { scheduledAt } = explicit;
   const { declared, fired } = parseSchedules(options, scheduledAt === undefined ? "id" : "time");
-  if (scheduledAt === undefined) return { occurrence: named, schedule: fired ?? declared, fired };
+  if (scheduledAt === undefined) return { occurrence: explicit, schedule: fired ?? declared, fired };
   // If the expression doesn't match this time, it fired in an unspecified time zone, so the status must not use it.
   const schedule = fired && matchTime(fired, scheduledAt) !== undefined ? fired : declared;
   const time = schedule && matchTime(schedule, scheduledAt);

@@ -1,12 +1,12 @@
 import { hasCode } from "../../core/errors.ts";
 import type { RunOptions } from "../../core/index.ts";
-import type { Ending } from "../../runs/attempt/plan.ts";
+import type { RunResult } from "../../runs/attempt/plan.ts";
 import type { Context } from "../../runs/context.ts";
 import { lookUp } from "../status/history.ts";
 import type { ParsedRun } from "./parse-run.ts";
 
 /** Durable Objects up to build 4bda6a2b reject the combined lock and job commands with this message. */
-export function isUnknownToObject(error: unknown): boolean {
+export function isUnsupportedCommand(error: unknown): boolean {
   return hasCode(error, "refused") && error.message.includes("which its Durable Object does not understand");
 }
 
@@ -14,11 +14,11 @@ export function isUnknownToObject(error: unknown): boolean {
  * Returns this delivery's result if the occurrence is running or succeeded under the name used by builds up to
  * 9f9c896a. `schedule/legacy.ts` computes that name.
  */
-export async function findLegacyEnding(
+export async function findLegacyResult(
   context: Context,
   { legacy, force }: ParsedRun,
   options: RunOptions,
-): Promise<Ending<never> | undefined> {
+): Promise<RunResult<never> | undefined> {
   const record = await lookUp(context, legacy, options);
   if (record?.state === "running") return { state: "running" };
   if (record?.state !== "succeeded" || force) return undefined;

@@ -1,4 +1,4 @@
-import type { Ending } from "../../runs/attempt/plan.ts";
+import type { RunResult } from "../../runs/attempt/plan.ts";
 import { MINUTE_MS } from "../../runs/check.ts";
 import { decodeResult } from "../../runs/results/result.ts";
 import type { ParsedRun } from "./parse-run.ts";
@@ -74,14 +74,18 @@ type WithoutNames<T> = T extends unknown ? Omit<T, "job" | "occurrence"> : never
  * A call this close to a success is a duplicate, however late both are, because machines sharing a crontab fire
  * together.
  */
-const REPETITION_MS = 15 * MINUTE_MS;
+const DUPLICATE_WINDOW_MS = 15 * MINUTE_MS;
 
 /** @throws The failed attempt's error, if `throwOnFailure` is set. */
-export function toOutcome<T>(ending: Ending<T>, run: ParsedRun, wallMs: number): WithoutNames<Outcome<T>> {
+export function toOutcome<T>(
+  runResult: RunResult<T>,
+  run: ParsedRun,
+  wallMs: number,
+): WithoutNames<Outcome<T>> {
   const { throwOnFailure, lateMs } = run;
-  switch (ending.state) {
+  switch (runResult.state) {
     case "ran": {
-      const { result, attempt, fence, recorded, refusal, startedAt, durationMs } = ending;
+      const { result, attempt, fence, recorded, refusal, startedAt, durationMs } = runResult;
       const remembered = refusal === undefined;
       return {
         outcome: "ran",
@@ -96,12 +100,12 @@ export function toOutcome<T>(ending: Ending<T>, run: ParsedRun, wallMs: number):
       };
     }
     case "succeeded": {
-      const { remembered, attempt, endedAt, waited } = ending;
-      const result = decodeResult(ending.result, ending.resultTypes) as T | undefined;
+      const { remembered, attempt, endedAt, waited } = runResult;
+      const result = decodeResult(runResult.result, runResult.resultTypes) as T | undefined;
       if (waited) return { outcome: "waited", result, remembered, attempt };
       // An off-schedule call with its own occurrence (no `scheduledAt`) can only have found a duplicate of itself.
-      const isRepetition =
-        run.occurrence.scheduledAt === undefined || Math.abs(wallMs - endedAt) < REPETITION_MS;
+      const isDuplicate =
+        run.occurrence.scheduledAt === undefined || Math.abs(wallMs - endedAt) < DUPLICATE_WINDOW_MS;
       return {
         outcome: "skipped",
         why: "succeeded",
@@ -109,21 +113,21 @@ export function toOutcome<T>(ending: Ending<T>, run: ParsedRun, wallMs: number):
         remembered,
         attempt,
         endedAt: new Date(endedAt),
-        ...(lateMs !== undefined && !isRepetition && { lateMs }),
+        ...(lateMs !== undefined && !isDuplicate && { lateMs }),
       };
     }
     case "failed": {
-      const { error, attempt, attemptsLeft } = ending;
+      const { error, attempt, attemptsLeft } = runResult;
       if (throwOnFailure) throw error;
       if (attemptsLeft === 0) return { outcome: "gave-up", attempts: attempt, error };
       return { outcome: "failed", error, attempt, attemptsLeft };
     }
     case "exhausted":
-      return { outcome: "gave-up", attempts: ending.attempts, error: ending.error ?? undefined };
+      return { outcome: "gave-up", attempts: runResult.attempts, error: runResult.error ?? undefined };
     case "too-soon":
     case "running":
     case "busy": {
-      const { state, retryAfterMs } = ending;
+      const { state, retryAfterMs } = runResult;
       const why = state === "busy" ? "overlap" : state;
       return { outcome: "skipped", why, ...(retryAfterMs !== undefined && { retryAfterMs }) };
     }

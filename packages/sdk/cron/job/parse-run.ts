@@ -1,8 +1,8 @@
 import { checkFlag, checkKnown, checkMetadata, checkMs, checkWhole } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
-import { COMMON, parsePlan } from "../../runs/attempt/options.ts";
-import { JOB_START_MS } from "../../runs/attempt/patience.ts";
+import { COMMON_OPTIONS, parsePlan } from "../../runs/attempt/options.ts";
 import type { Backoff, Plan } from "../../runs/attempt/plan.ts";
+import { JOB_START_MS } from "../../runs/attempt/retry-window.ts";
 import {
   checkFunction,
   checkJob,
@@ -40,13 +40,13 @@ export interface ParsedRun extends Firing {
 
 /** @throws HoldfastError `invalid-argument` before any request. */
 export function parseRun(options: CronRunOptions, wallMs: number, origin: Origin): ParsedRun {
-  const given = checkKnown(options, [...JOB_OPTIONS, ...COMMON], "cron.run option");
-  const job = checkJob(given.job);
-  const { onMissed, missedAfterMs } = given;
+  const input = checkKnown(options, [...JOB_OPTIONS, ...COMMON_OPTIONS], "cron.run option");
+  const job = checkJob(input.job);
+  const { onMissed, missedAfterMs } = input;
   checkFunction("onMissed", onMissed);
   if (missedAfterMs !== undefined)
     checkMs("missedAfterMs", missedAfterMs, TASK_LIMITS.missedAfterMs.min, TASK_LIMITS.missedAfterMs.max);
-  const delivery = identify(given, wallMs, origin);
+  const delivery = identify(input, wallMs, origin);
   const fingerprint = `${origin.trigger ?? ""} ${delivery.fired?.text ?? ""}`
     .trim()
     .slice(0, TASK_LIMITS.fingerprintLength);
@@ -54,11 +54,11 @@ export function parseRun(options: CronRunOptions, wallMs: number, origin: Origin
   const task = { job, occurrence: delivery.occurrence.id };
   return {
     ...firing,
-    plan: createPlan(given, task, firing, wallMs),
+    plan: createPlan(input, task, firing, wallMs),
     task,
-    legacy: legacyTask(task, given.job, given.occurrence),
-    force: checkFlag("force", given.force ?? false),
-    throwOnFailure: checkFlag("throwOnFailure", given.throwOnFailure ?? true),
+    legacy: legacyTask(task, input.job, input.occurrence),
+    force: checkFlag("force", input.force ?? false),
+    throwOnFailure: checkFlag("throwOnFailure", input.throwOnFailure ?? true),
     onMissed,
   };
 }
@@ -67,25 +67,25 @@ export function parseRun(options: CronRunOptions, wallMs: number, origin: Origin
  * Replans a call whose scheduled time was claimed by another of the job's schedules. The new occurrence ID combines the
  * time and fingerprint.
  */
-export function parseRunBeside(options: CronRunOptions, first: ParsedRun, wallMs: number): ParsedRun {
+export function parseCollidingRun(options: CronRunOptions, first: ParsedRun, wallMs: number): ParsedRun {
   const id = `${first.task.occurrence} (${first.fingerprint})`.slice(0, TASK_LIMITS.occurrenceLength);
   const task = { ...first.task, occurrence: id };
   return { ...first, task, legacy: undefined, plan: createPlan(options, task, first, wallMs) };
 }
 
-function createPlan(given: CronRunOptions, task: JobTask, firing: Firing, wallMs: number): Plan {
+function createPlan(input: CronRunOptions, task: JobTask, firing: Firing, wallMs: number): Plan {
   const { occurrence, schedule, fingerprint, origin } = firing;
-  const { overlap = "skip", whenRunning = "skip", attempts, missedAfterMs } = given;
+  const { overlap = "skip", whenRunning = "skip", attempts, missedAfterMs } = input;
   const lock = checkOneOf("overlap", overlap, ["skip", "queue", "allow"]) === "allow" ? "task" : "job";
   checkOneOf("whenRunning", whenRunning, ["skip", "wait"]);
-  checkMetadata(given.metadata);
-  const { keepForMs = defaultKeepMs(schedule, occurrence.scheduledAt ?? wallMs) } = given;
-  const plan = parsePlan(task, { ...given, ...fitInterval(given, firing), keepForMs }, MIN_KEEP_MS);
-  const maxWaitRequests = given.maxRequests === undefined ? origin.maxWaitRequests : undefined;
+  checkMetadata(input.metadata);
+  const { keepForMs = defaultKeepMs(schedule, occurrence.scheduledAt ?? wallMs) } = input;
+  const plan = parsePlan(task, { ...input, ...intervalDefaults(input, firing), keepForMs }, MIN_KEEP_MS);
+  const maxWaitRequests = input.maxRequests === undefined ? origin.maxWaitRequests : undefined;
   return {
     ...plan,
-    ask: {
-      ...plan.ask,
+    params: {
+      ...plan.params,
       lock,
       attempts: attempts === undefined ? 0 : checkWhole("attempts", attempts, 1, TASK_LIMITS.attempts.max),
       scheduledAt: occurrence.scheduledAt ?? null,
@@ -93,7 +93,7 @@ function createPlan(given: CronRunOptions, task: JobTask, firing: Firing, wallMs
       timeZone: schedule?.timeZone ?? null,
       // Legacy: services up to 9f9c896a reject unknown fields.
       ...(missedAfterMs !== undefined && { missedAfterMs }),
-      metadata: given.metadata ?? null,
+      metadata: input.metadata ?? null,
       fingerprint,
     },
     lockName: lock === "job" ? jobLock(task.job) : taskLock(task),
@@ -106,12 +106,12 @@ function createPlan(given: CronRunOptions, task: JobTask, firing: Firing, wallMs
     waitMs: Math.min(plan.waitMs, longestWaitMs(firing, wallMs)),
     waits: { running: whenRunning === "wait", busy: overlap === "queue" },
     rounds: attempts ?? DEFAULT_ROUNDS,
-    backoff: checkBackoff(given.backoff),
+    backoff: checkBackoff(input.backoff),
   };
 }
 
 /** Raises an interval job's default `lockAtMostForMs` to `lockAtLeastForMs`, which isn't allowed to exceed it. */
-function fitInterval({ lockAtLeastForMs = 0, lockAtMostForMs }: CronRunOptions, { isTick }: Firing) {
+function intervalDefaults({ lockAtLeastForMs = 0, lockAtMostForMs }: CronRunOptions, { isTick }: Firing) {
   if (!isTick || lockAtMostForMs !== undefined) return {};
   checkMs("lockAtLeastForMs", lockAtLeastForMs, 0, DAY_MS);
   return { lockAtMostForMs: Math.max(lockAtLeastForMs, HOUR_MS) };
@@ -128,13 +128,13 @@ function longestWaitMs({ occurrence: { scheduledAt }, schedule, origin }: Firing
   return Math.ceil(nextAt - wallMs);
 }
 
-function checkBackoff(given: Backoff | undefined): Required<Backoff> | undefined {
-  if (given === undefined) return undefined;
+function checkBackoff(input: Backoff | undefined): Required<Backoff> | undefined {
+  if (input === undefined) return undefined;
   const {
     firstMs,
     factor = 2,
     maxMs = 60_000,
-  } = checkKnown(given, ["firstMs", "factor", "maxMs"], "backoff option");
+  } = checkKnown(input, ["firstMs", "factor", "maxMs"], "backoff option");
   checkMs("backoff.firstMs", firstMs, 0, DAY_MS);
   if (typeof factor !== "number" || !(factor >= 1 && factor <= 10))
     throw invalid("backoff.factor must be a number from 1 to 10.");

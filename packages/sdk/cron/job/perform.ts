@@ -1,30 +1,30 @@
-import { abortedBy } from "../../core/abort.ts";
+import { combineSignals } from "../../core/abort.ts";
 import { randomFraction, sleep } from "../../core/clock.ts";
 import { hasCode } from "../../core/errors.ts";
 import type { Lease } from "../../core/index.ts";
-import { leave } from "../../core/lease/held-lease.ts";
+import { releaseAfterWork } from "../../core/lease/held-lease.ts";
 import { keepTrying } from "../../core/store/retry.ts";
 import { type Failure, runAttempt } from "../../runs/attempt/attempt.ts";
-import type { Attempt, AttemptEnding, Ending, Plan } from "../../runs/attempt/plan.ts";
+import type { Attempt, AttemptResult, Plan, RunResult } from "../../runs/attempt/plan.ts";
 import {
   type Began,
   leaseOptions,
   MAX_STALE_LEASES,
   mismatchError,
-  type Refusal,
+  type StartRejection,
   unknownStateError,
 } from "../../runs/attempt/start.ts";
 import { encodeResult } from "../../runs/results/result.ts";
 import { ThrownSuccess } from "../../runs/results/thrown-success.ts";
-import { type JobContext, type JobRequests, separateRequests, type Tried } from "./requests.ts";
+import { type JobContext, type JobRequests, type LockTry, separateRequests } from "./requests.ts";
 
 const MIN_WAIT_MS = 500;
 /** How often to poll for the end of a run that holds a different lock. */
-const CHECK_MS = 1000;
+const POLL_INTERVAL_MS = 1000;
 /** Acquire, begin, release. */
 const REQUESTS_PER_CHECK = 3;
 
-interface Delivery<T> {
+interface DeliveryState<T> {
   readonly context: JobContext;
   readonly plan: Plan;
   readonly requests: JobRequests;
@@ -42,13 +42,13 @@ export async function perform<T>(
   context: JobContext,
   plan: Plan,
   fn: (run: Attempt) => T | Promise<T>,
-): Promise<Ending<T>> {
+): Promise<RunResult<T>> {
   const { clock } = context;
   const until = clock.now() + plan.waitMs;
-  const delivery: Delivery<T> = {
+  const delivery: DeliveryState<T> = {
     context,
     plan,
-    requests: context.carriedRequests?.(plan) ?? separateRequests(context, plan),
+    requests: context.combinedRequests?.(plan) ?? separateRequests(context, plan),
     fn,
     remainingWaitMs: () => Math.max(Math.floor(until - clock.now()), 0),
     waitRequests: plan.budget.waiting,
@@ -56,32 +56,35 @@ export async function perform<T>(
   };
   const isLastTry = () => delivery.remainingWaitMs() === 0 || delivery.waitRequests < REQUESTS_PER_CHECK;
   const arrival = await delivery.requests.arrive(isLastTry());
-  if ("state" in arrival) return endWith(delivery, arrival);
+  if ("state" in arrival) return toRunResult(delivery, arrival);
 
-  for (let tried = arrival, staleLeases = 0; ; tried = await delivery.requests.tryLock()) {
-    const lease = tried.lease ?? (await waitForLock(delivery));
+  for (let lockTry = arrival, staleLeases = 0; ; lockTry = await delivery.requests.tryLock()) {
+    const lease = lockTry.lease ?? (await waitForLock(delivery));
     if ("state" in lease) return lease;
-    const isFinal = tried.begun?.isFinal ?? isLastTry();
-    const found = await runUnder(delivery, lease, isFinal, tried).finally(() => leave(lease));
+    const isFinal = lockTry.begun?.isFinal ?? isLastTry();
+    const found = await runWithLease(delivery, lease, isFinal, lockTry).finally(() =>
+      releaseAfterWork(lease),
+    );
     if (found.state === "ran" || found.state === "failed") return found;
     if (found.state === "stale" && ++staleLeases < MAX_STALE_LEASES) continue;
-    const pauseMs = isFinal ? undefined : pauseBeforeCheck(delivery, found);
-    if (pauseMs === undefined) return endWith(delivery, found);
+    const delayMs = isFinal ? undefined : recheckDelayMs(delivery, found);
+    if (delayMs === undefined) return toRunResult(delivery, found);
     delivery.sawItRunning ||= found.state === "running";
     delivery.waitRequests -= REQUESTS_PER_CHECK;
-    await sleep(clock, Math.min(pauseMs, delivery.remainingWaitMs()), plan.signal);
+    await sleep(clock, Math.min(delayMs, delivery.remainingWaitMs()), plan.signal);
   }
 }
 
-async function waitForLock<T>(delivery: Delivery<T>): Promise<Ending<T> | Lease> {
+async function waitForLock<T>(delivery: DeliveryState<T>): Promise<RunResult<T> | Lease> {
   const { context, plan, requests, remainingWaitMs } = delivery;
-  const askWhy = async (isFinal: boolean) => requests.askWhyBusy(await isHeldForTask(delivery), isFinal);
+  const getBusyReason = async (isFinal: boolean) =>
+    requests.getBusyReason(await isHeldForTask(delivery), isFinal);
   const maxRequests = delivery.waitRequests;
   const hasRequests = maxRequests >= REQUESTS_PER_CHECK;
-  const reason = await askWhy(!hasRequests);
+  const reason = await getBusyReason(!hasRequests);
   delivery.sawItRunning ||= reason.state === "running";
   const canWait = (reason.state === "running" || reason.state === "busy") && plan.waits[reason.state];
-  if (!canWait || !hasRequests) return endWith(delivery, reason);
+  if (!canWait || !hasRequests) return toRunResult(delivery, reason);
   const isLimited = Number.isFinite(maxRequests);
   if (isLimited) delivery.waitRequests = 0;
   try {
@@ -95,97 +98,97 @@ async function waitForLock<T>(delivery: Delivery<T>): Promise<Ending<T> | Lease>
     return await context.locks.acquire(plan.lockName, options);
   } catch (error) {
     if (!hasCode(error, "timeout")) throw error;
-    return endWith(delivery, await askWhy(true));
+    return toRunResult(delivery, await getBusyReason(true));
   }
 }
 
 /** Whether the lock is held for this same occurrence, whose attempt may not have started yet. */
-async function isHeldForTask<T>({ context, plan, requests }: Delivery<T>): Promise<boolean> {
-  const { ask, lockName, signal } = plan;
-  if (ask.lock === "task") return true;
-  const { holders } = await keepTrying(context.clock, requests.whileWaiting().patienceMs ?? 0, () => {
+async function isHeldForTask<T>({ context, plan, requests }: DeliveryState<T>): Promise<boolean> {
+  const { params, lockName, signal } = plan;
+  if (params.lock === "task") return true;
+  const { holders } = await keepTrying(context.clock, requests.retryOptions().patienceMs ?? 0, () => {
     signal?.throwIfAborted();
     return context.locks.inspect(lockName);
   });
   const metadata = holders[0]?.metadata as { occurrence?: unknown } | null | undefined;
-  return "job" in ask.task && metadata?.occurrence === ask.task.occurrence;
+  return "job" in params.task && metadata?.occurrence === params.task.occurrence;
 }
 
 /** Returns the retry delay after `begin` is rejected under the lease, or `undefined` to stop. */
-function pauseBeforeCheck<T>(delivery: Delivery<T>, refusal: Refusal): number | undefined {
+function recheckDelayMs<T>(delivery: DeliveryState<T>, rejection: StartRejection): number | undefined {
   const { waits } = delivery.plan;
-  if (refusal.state === "too-soon" && waits.busy) return refusal.retryAfterMs;
+  if (rejection.state === "too-soon" && waits.busy) return rejection.retryAfterMs;
   // The occurrence can be running under a different lock if only some of this job's callers allow overlap.
-  if (refusal.state !== "running" || !waits.running) return undefined;
+  if (rejection.state !== "running" || !waits.running) return undefined;
   const checksLeft = Math.floor(delivery.waitRequests / REQUESTS_PER_CHECK);
-  return Math.max(CHECK_MS, delivery.remainingWaitMs() / checksLeft);
+  return Math.max(POLL_INTERVAL_MS, delivery.remainingWaitMs() / checksLeft);
 }
 
-async function runUnder<T>(
-  delivery: Delivery<T>,
+async function runWithLease<T>(
+  delivery: DeliveryState<T>,
   lease: Lease,
   isFinal: boolean,
-  { begun }: Tried,
-): Promise<AttemptEnding<T> | Refusal> {
+  { begun }: LockTry,
+): Promise<AttemptResult<T> | StartRejection> {
   const { context, plan, requests } = delivery;
-  const leaseEndsAt = context.clock.now() + plan.ask.lockAtMostForMs;
+  const leaseEndsAt = context.clock.now() + plan.params.lockAtMostForMs;
   const first = await requests.begin(lease, 1, isFinal, begun?.send);
   if (first.state !== "began") return first;
   plan.onBegan?.(first.attempt, first.previousAt);
-  let ending = await runOnce(delivery, first);
+  let attemptResult = await runRound(delivery, first);
   for (let round = 2; round <= Math.min(plan.rounds, plan.budget.rounds); round++) {
-    if (ending.state !== "failed" || ending.attemptsLeft === 0) break;
-    if (!(await pauseBeforeRetry(delivery, lease, round, leaseEndsAt))) break;
+    if (attemptResult.state !== "failed" || attemptResult.attemptsLeft === 0) break;
+    if (!(await waitForRetry(delivery, lease, round, leaseEndsAt))) break;
     // If `begin` fails, report the function's last error. A store error would imply that the function never ran.
     const next = await requests.begin(lease, round, isFinal).catch(() => undefined);
     if (next === undefined) break;
     if (next.state !== "began") return next;
-    ending = await runOnce(delivery, next, ending);
+    attemptResult = await runRound(delivery, next, attemptResult);
   }
-  return ending;
+  return attemptResult;
 }
 
-async function runOnce<T>(
-  { context, plan, fn }: Delivery<T>,
+async function runRound<T>(
+  { context, plan, fn }: DeliveryState<T>,
   began: Began,
   previous?: Failure,
-): Promise<AttemptEnding<T>> {
+): Promise<AttemptResult<T>> {
   const storeResult = (result: unknown) =>
     encodeResult(result instanceof ThrownSuccess ? undefined : result, plan.maxResultLength);
-  const ending = await runAttempt(context, plan, began, fn, storeResult, previous);
-  if (ending.state === "failed") return ending;
-  const { result } = ending;
+  const attemptResult = await runAttempt(context, plan, began, fn, storeResult, previous);
+  if (attemptResult.state === "failed") return attemptResult;
+  const { result } = attemptResult;
   if (result instanceof ThrownSuccess) throw result.thrown;
-  return { ...ending, result };
+  return { ...attemptResult, result };
 }
 
 /** Returns false if the call shouldn't retry, such as when there's no backoff or the lease would expire first. */
-async function pauseBeforeRetry<T>(
-  { context: { clock }, plan: { backoff, signal } }: Delivery<T>,
+async function waitForRetry<T>(
+  { context: { clock }, plan: { backoff, signal } }: DeliveryState<T>,
   lease: Lease,
   round: number,
   leaseEndsAt: number,
 ): Promise<boolean> {
   if (!backoff) return false;
   const { firstMs, factor, maxMs } = backoff;
-  const pauseMs = Math.min(firstMs * factor ** (round - 2), maxMs) * (0.75 + randomFraction(clock) / 2);
-  if (clock.now() + pauseMs >= leaseEndsAt) return false;
-  const abort = abortedBy(lease.signal, signal);
-  await sleep(clock, pauseMs, abort.signal).catch(() => {});
+  const delayMs = Math.min(firstMs * factor ** (round - 2), maxMs) * (0.75 + randomFraction(clock) / 2);
+  if (clock.now() + delayMs >= leaseEndsAt) return false;
+  const abort = combineSignals(lease.signal, signal);
+  await sleep(clock, delayMs, abort.signal).catch(() => {});
   abort.stop();
   return !lease.signal.aborted && !signal?.aborted;
 }
 
-function endWith<T>({ plan, sawItRunning }: Delivery<T>, refusal: Refusal): Ending<T> {
-  switch (refusal.state) {
+function toRunResult<T>({ plan, sawItRunning }: DeliveryState<T>, rejection: StartRejection): RunResult<T> {
+  switch (rejection.state) {
     case "succeeded":
-      return { ...refusal, waited: sawItRunning };
+      return { ...rejection, waited: sawItRunning };
     case "running":
-      return { state: "running", retryAfterMs: Math.max(refusal.endsAt - refusal.now, 0) };
+      return { state: "running", retryAfterMs: Math.max(rejection.endsAt - rejection.now, 0) };
     case "busy":
     case "too-soon":
     case "exhausted":
-      return refusal;
+      return rejection;
     case "mismatch":
       throw mismatchError(plan);
     default:

@@ -3,14 +3,14 @@ import type { Plan } from "../../runs/attempt/plan.ts";
 import {
   createStartRequests,
   leaseOptions,
-  type Refusal,
+  type StartRejection,
   type StartRequests,
 } from "../../runs/attempt/start.ts";
 import type { CronCommands } from "../../runs/commands/task-commands.ts";
 import type { Context } from "../../runs/context.ts";
 
 /** The result of trying to acquire the lock. */
-export interface Tried {
+export interface LockTry {
   /** `null` if the lock is busy. */
   readonly lease: Lease | null;
   /** Set if the first `begin` was combined with the acquire. `send` then just returns that response. */
@@ -19,32 +19,32 @@ export interface Tried {
 
 export interface JobRequests extends StartRequests {
   /** Returns the reason there's nothing to do, or tries to acquire the lock. */
-  arrive(isFinal: boolean): Promise<Refusal | Tried>;
-  tryLock(): Promise<Tried>;
+  arrive(isFinal: boolean): Promise<StartRejection | LockTry>;
+  tryLock(): Promise<LockTry>;
 }
 
-/** Without `carriedRequests`, each step of a run is a separate request. */
+/** Without `combinedRequests`, each step of a run is a separate request. */
 export interface JobContext extends Context {
-  readonly carriedRequests?: (plan: Plan) => JobRequests;
+  readonly combinedRequests?: (plan: Plan) => JobRequests;
 }
 
 /** Sends one request per step, for when lock requests can't include job commands (the lock service or a quorum). */
 export function separateRequests(context: Context, plan: Plan): JobRequests {
   const requests = createStartRequests(context, plan);
   const tryLock = async () => ({
-    lease: await context.locks.tryAcquire(plan.lockName, leaseOptions(plan, requests.whileWaiting())),
+    lease: await context.locks.tryAcquire(plan.lockName, leaseOptions(plan, requests.retryOptions())),
   });
   return {
     ...requests,
     tryLock,
     async arrive() {
-      const answer = await requests.askOnArrival();
-      return needsLock(answer) ? tryLock() : answer;
+      const reply = await requests.precheck();
+      return needsLock(reply) ? tryLock() : reply;
     },
   };
 }
 
 /** Only the lock reveals whether a run recorded as running is still alive. */
-export function needsLock({ state }: Refusal): boolean {
+export function needsLock({ state }: StartRejection): boolean {
   return state === "running" || state === "busy";
 }

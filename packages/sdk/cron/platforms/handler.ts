@@ -1,8 +1,8 @@
-import { abortedBy } from "../../core/abort.ts";
+import { combineSignals } from "../../core/abort.ts";
 import { checkKnown } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
 import { DEFAULT_NAMESPACE } from "../../core/store/variables.ts";
-import { COMMON } from "../../runs/attempt/options.ts";
+import { COMMON_OPTIONS } from "../../runs/attempt/options.ts";
 import type { Backoff } from "../../runs/attempt/plan.ts";
 import { checkFunction, checkJob, MINUTE_MS } from "../../runs/check.ts";
 import type { CronEvent } from "../../runs/context.ts";
@@ -109,7 +109,7 @@ interface Platform {
 }
 
 /** A placeholder delivery for validating options. It never runs. */
-const ANY_FIRING = { schedule: "0 0 * * *", occurrence: "any" };
+const PLACEHOLDER_FIRING = { schedule: "0 0 * * *", occurrence: "any" };
 
 /** One delivery, as the platform describes it. The user's options take precedence. */
 interface Firing {
@@ -131,47 +131,51 @@ export type Handle = (firing: Firing, work: (run: ScheduledRun) => unknown) => P
  * @throws HoldfastError `invalid-argument` for an invalid name, function, or option.
  */
 export function createHandler(
-  { maker, limitMs: usualLimitMs, enforcesLimit, run: usualRun }: Platform,
+  { maker: apiName, limitMs: defaultLimitMs, enforcesLimit, run: defaultRun }: Platform,
   name: string,
   fn: unknown,
   options: CronHandlerOptions,
 ): Handle {
   const job = checkJob(name);
   if (typeof fn !== "function")
-    throw invalid(`${maker} needs a name and a function: ${maker}("report", fn).`);
-  const given = checkOptions(maker, options);
+    throw invalid(`${apiName} needs a name and a function: ${apiName}("report", fn).`);
+  const userOptions = checkOptions(apiName, options);
   // An app that sets either option has chosen its own time limit.
-  const hasOwnTimes = given.lockAtMostForMs !== undefined || given.waitMs !== undefined;
-  const usualLimit = { ms: usualLimitMs, setting: "lockAtMostForMs" };
+  const hasCustomLimits = userOptions.lockAtMostForMs !== undefined || userOptions.waitMs !== undefined;
+  const defaultLimit = { ms: defaultLimitMs, setting: "lockAtMostForMs" };
   const defaults = {
     // Platforms retry a few times at most, so a skipped delivery could be lost.
     overlap: "queue",
     whenRunning: "wait",
     waitMs: MINUTE_MS,
-    ...(given.attempts !== undefined && { backoff: { firstMs: 1000 } }),
+    ...(userOptions.attempts !== undefined && { backoff: { firstMs: 1000 } }),
   } as const;
   // Validate now, so mistakes don't first surface in an overnight delivery.
-  const { schedule } = parseRun({ job, ...defaults, ...ANY_FIRING, ...usualRun, ...given }, 0, {});
-  checkClient(maker, options);
+  const { schedule } = parseRun(
+    { job, ...defaults, ...PLACEHOLDER_FIRING, ...defaultRun, ...userOptions },
+    0,
+    {},
+  );
+  checkClient(apiName, options);
 
   return async ({ client, run, origin, giveUp, knownLimit }, work) => {
     let stage: Stage = enforcesLimit ? "connecting" : "running";
-    const context = createContext(maker, client, options, () => {
+    const context = createContext(apiName, client, options, () => {
       if (stage === "connecting") stage = "waiting";
     });
-    const timeLimit = hasOwnTimes ? undefined : (knownLimit ?? usualLimit);
+    const timeLimit = hasCustomLimits ? undefined : (knownLimit ?? defaultLimit);
     const abortLimit = (enforcesLimit && knownLimit) || timeLimit;
-    const limit = abortBeforeLimit(context.clock, abortLimit, given.signal, () => stage);
-    const { signal, stop } = abortedBy(limit.signal, giveUp);
+    const limit = abortBeforeLimit(context.clock, abortLimit, userOptions.signal, () => stage);
+    const { signal, stop } = combineSignals(limit.signal, giveUp);
     // Like the `timeZone` option, a prefix such as `CRON_TZ=` overrides the platform's time zone.
     const zone = run.timeZone && schedule?.hasOwnZone ? { timeZone: schedule.timeZone } : {};
     const call: CronRunOptions = {
       job,
       ...defaults,
-      ...(timeLimit && { waitMs: waitWithin(timeLimit, usualLimitMs) }),
+      ...(timeLimit && { waitMs: waitWithin(timeLimit, defaultLimitMs) }),
       ...run,
       ...zone,
-      ...given,
+      ...userOptions,
       signal,
       throwOnFailure: false,
     };
@@ -186,7 +190,7 @@ export function createHandler(
       const checked = (call.schedule ?? firedBy) ? call : unscheduled;
       const outcome = await deliver(context, checked, start, {
         ...origin,
-        waitsUntilNextTime: given.waitMs === undefined,
+        waitsUntilNextTime: userOptions.waitMs === undefined,
       });
       logDuplicate(outcome);
       return outcome;
@@ -197,29 +201,31 @@ export function createHandler(
   };
 }
 
-function checkOptions(maker: string, options: CronHandlerOptions) {
-  const runOptions = [...JOB_OPTIONS, ...COMMON].filter((key) => !NOT_OFFERED.some((one) => one === key));
-  const known = checkKnown(options, [...CLIENT_OPTIONS, ...runOptions], `${maker} option`);
+function checkOptions(apiName: string, options: CronHandlerOptions) {
+  const runOptions = [...JOB_OPTIONS, ...COMMON_OPTIONS].filter(
+    (key) => !NOT_OFFERED.some((one) => one === key),
+  );
+  const known = checkKnown(options, [...CLIENT_OPTIONS, ...runOptions], `${apiName} option`);
   const { store: _store, env: _env, namespace: _namespace, host: _host, onEvent, ...named } = known;
   checkFunction("onEvent", onEvent);
   // `undefined` would override the platform's default with `cron.run`'s.
-  const given: typeof named = Object.fromEntries(
+  const userOptions: typeof named = Object.fromEntries(
     Object.entries(named).filter(([, value]) => value !== undefined),
   );
-  return given;
+  return userOptions;
 }
 
 /**
  * Validates the client options, except the default namespace and the store, whose environment variables may be missing
  * at build time.
  */
-function checkClient(maker: string, options: CronHandlerOptions): void {
+function checkClient(apiName: string, options: CronHandlerOptions): void {
   const { store: _store, namespace = DEFAULT_NAMESPACE, ...others } = options;
-  createContext(maker, {}, { ...others, namespace });
+  createContext(apiName, {}, { ...others, namespace });
 }
 
 function createContext(
-  maker: string,
+  apiName: string,
   platform: CronOptions,
   options: CronHandlerOptions,
   onWait?: () => void,
@@ -227,7 +233,7 @@ function createContext(
   const { env: platformEnv, ...client } = platform;
   const { store, env = platformEnv, namespace, host, onEvent } = options;
   let hasLoggedWait = false;
-  return storeContext(maker, {
+  return storeContext(apiName, {
     ...client,
     // Forward `store: undefined` so that it's rejected.
     ...("store" in options ? { store: store as NonNullable<typeof store> } : env && { env }),

@@ -1,4 +1,3 @@
-export { answerFor, requireDone } from "./answers.ts";
 export { type CloudflareJob, cloudflareCron } from "./cloudflare/handler.ts";
 export { type CloudflareTrigger, fromCloudflare } from "./cloudflare/occurrence.ts";
 export type { CloudflareContext } from "./cloudflare/work.ts";
@@ -8,6 +7,7 @@ export { fromEventBridge, type ScheduledEvent } from "./eventbridge/occurrence.t
 export type { CronHandlerOptions, ScheduledRun } from "./handler.ts";
 export { fromQStash } from "./qstash/occurrence.ts";
 export { type QStashOptions, withQStash } from "./qstash/route.ts";
+export { answerFor, requireDone } from "./responses.ts";
 export { carriesSecret } from "./secret.ts";
 export { fromVercel, type VercelRun } from "./vercel/occurrence.ts";
 export { vercelCron, withVercelCron } from "./vercel/route.ts";

@@ -1,5 +1,5 @@
 import { findMissingValues } from "../../once/missing-value.ts";
-import { answerJson } from "./answers.ts";
+import { jsonResponse } from "./responses.ts";
 
 // Resolves the job name for routes that serve multiple jobs.
 
@@ -23,10 +23,10 @@ export async function findJobName<Args extends unknown[]>(
 }
 
 /** Rejects an authorized request that has no job name. The handler isn't called, because no lock would protect it. */
-export function refuseNameless(maker: string): Response {
+export function missingNameResponse(apiName: string): Response {
   const detail =
-    `${maker} ran nothing because the job name function returned no name, or one that contains undefined or ` +
+    `${apiName} ran nothing because the job name function returned no name, or one that contains undefined or ` +
     "null. Check the path and query that the scheduler calls, and that the function handles this job.";
   console.error(`holdfast: ${detail}`);
-  return answerJson(400, { outcome: "error", code: "invalid-argument", detail });
+  return jsonResponse(400, { outcome: "error", code: "invalid-argument", detail });
 }

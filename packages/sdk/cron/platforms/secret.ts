@@ -20,20 +20,20 @@ async function hasBearerToken(headers: Headers, secret: string | undefined): Pro
   // If the variable isn't set, reject everyone instead of accepting an empty secret.
   if (!secret || received === undefined) return false;
   // Digests have equal length, and the position of a difference reveals nothing about the secret.
-  const [mine, theirs] = await Promise.all([sha256(secret), sha256(received)]);
-  return sameDigest(mine, theirs);
+  const [expectedDigest, receivedDigest] = await Promise.all([sha256(secret), sha256(received)]);
+  return sameDigest(expectedDigest, receivedDigest);
 }
 
 /**
  * Returns the accepted forms of `CRON_SECRET` from the first place that has it, or none if it's unset. If it was pasted
  * with quotes, Vercel sends the quotes, but a shell reading the same line strips them.
  */
-export function readSecrets(places: readonly object[]): string[] {
-  for (const variables of places) {
-    const meant = readVariable(variables, "CRON_SECRET");
-    if (!meant) continue;
+export function readSecrets(sources: readonly object[]): string[] {
+  for (const variables of sources) {
+    const unquoted = readVariable(variables, "CRON_SECRET");
+    if (!unquoted) continue;
     const { CRON_SECRET: stored } = variables as { readonly CRON_SECRET?: unknown };
-    return typeof stored === "string" && stored.trim() !== meant ? [meant, stored.trim()] : [meant];
+    return typeof stored === "string" && stored.trim() !== unquoted ? [unquoted, stored.trim()] : [unquoted];
   }
   return [];
 }

@@ -1,9 +1,9 @@
-import { abortedBy } from "../../core/abort.ts";
+import { combineSignals } from "../../core/abort.ts";
 import { sleep } from "../../core/clock.ts";
 import { type Clock, HoldfastError } from "../../core/index.ts";
 
 /** Time reserved to stop the function and record the result. With a short limit, the work needs nearly all the time. */
-const stopMs = (limitMs: number) => Math.min(5000, limitMs / 60);
+const stopMarginMs = (limitMs: number) => Math.min(5000, limitMs / 60);
 
 /** The platform's time limit for a delivery. */
 export interface TimeLimit {
@@ -20,28 +20,28 @@ export type Stage = "connecting" | "waiting" | "running";
  * time. Short limits aren't halved, because a delivery that gives up is lost. Instead, the wait ends just before the
  * abort, so no run starts at that point.
  */
-export function waitWithin({ ms }: TimeLimit, usualLimitMs: number): number {
-  return Math.floor(Math.min(Math.max(ms, usualLimitMs) / 2, ms - 2 * stopMs(ms)));
+export function waitWithin({ ms }: TimeLimit, defaultLimitMs: number): number {
+  return Math.floor(Math.min(Math.max(ms, defaultLimitMs) / 2, ms - 2 * stopMarginMs(ms)));
 }
 
 /**
- * Returns a signal that aborts when `given` does, or shortly before the platform's time limit. The lease can't enforce
+ * Returns a signal that aborts when `callerSignal` does, or shortly before the platform's time limit. The lease can't enforce
  * that limit, because its timer starts after the wait for the lock, while the platform's starts before.
  */
 export function abortBeforeLimit(
   clock: Clock,
   limit: TimeLimit | undefined,
-  given: AbortSignal | undefined,
+  callerSignal: AbortSignal | undefined,
   stage: () => Stage,
-): ReturnType<typeof abortedBy> {
-  if (limit === undefined) return abortedBy(given);
+): ReturnType<typeof combineSignals> {
+  if (limit === undefined) return combineSignals(callerSignal);
   const timeUp = new AbortController();
   const stopped = new AbortController();
-  sleep(clock, limit.ms - stopMs(limit.ms), stopped.signal).then(
+  sleep(clock, limit.ms - stopMarginMs(limit.ms), stopped.signal).then(
     () => timeUp.abort(limitError(limit, stage())),
     () => {},
   );
-  const abort = abortedBy(given, timeUp.signal);
+  const abort = combineSignals(callerSignal, timeUp.signal);
   return {
     signal: abort.signal,
     stop() {

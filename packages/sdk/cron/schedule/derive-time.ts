@@ -4,7 +4,7 @@ import type { Schedule } from "./schedule.ts";
 import { createTimes, type Times } from "./times.ts";
 
 /** A longer delay means the run was started manually, retried, or fired in another time zone. */
-export const MAX_USUAL_DELAY_MS = HOUR_MS;
+export const MAX_TYPICAL_DELAY_MS = HOUR_MS;
 
 /** The default `skewMs` for intervals of an hour or more. */
 export const MAX_DEFAULT_SKEW_MS = MINUTE_MS;

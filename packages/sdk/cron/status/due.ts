@@ -1,6 +1,6 @@
 import { MINUTE_MS } from "../../runs/check.ts";
 import type { JobHistory, RunRecord } from "../../runs/commands/task-commands.ts";
-import { MAX_USUAL_DELAY_MS } from "../schedule/derive-time.ts";
+import { MAX_TYPICAL_DELAY_MS } from "../schedule/derive-time.ts";
 import { parseStored, type Schedule } from "../schedule/schedule.ts";
 
 // Shared rules that keep job status, `cron.missed`, and `onMissed` consistent.
@@ -36,7 +36,7 @@ export function allowedDelayMs(history: JobHistory, schedule = parseStored(histo
  */
 function allowanceMs(at: number, delayMs: number, schedule: Schedule | undefined): number {
   // One minute is always allowed, so most runs can skip the schedule search.
-  if (2 * delayMs <= MINUTE_MS || delayMs > MAX_USUAL_DELAY_MS) return 0;
+  if (2 * delayMs <= MINUTE_MS || delayMs > MAX_TYPICAL_DELAY_MS) return 0;
   const neighbours = [schedule?.atOrBefore(at - 1), schedule?.after(at)].filter((time) => time !== undefined);
   const intervalMs = Math.min(...neighbours.map((time) => Math.abs(time - at)));
   return delayMs < intervalMs ? Math.min(2 * delayMs, intervalMs) : 0;

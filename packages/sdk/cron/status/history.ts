@@ -1,7 +1,7 @@
 import { checkKnown, checkWhole } from "../../core/check.ts";
 import type { RunOptions } from "../../core/store/store.ts";
 import { checkJob, TASK_LIMITS } from "../../runs/check.ts";
-import { newerFormat } from "../../runs/commands/replies.ts";
+import { newerFormatError } from "../../runs/commands/replies.ts";
 import type { RunRecord, TaskRecord } from "../../runs/commands/task-commands.ts";
 import type { Context } from "../../runs/context.ts";
 import { legacyTask } from "../schedule/legacy.ts";
@@ -30,7 +30,7 @@ export async function readOccurrence(
   const { id } = namedOccurrence(occurrence, Number.POSITIVE_INFINITY);
   const task = { job: checkJob(job), occurrence: id };
   const record = (await lookUp(context, task)) ?? (await lookUp(context, legacyTask(task, job, occurrence)));
-  if (record?.state === "unknown") throw newerFormat();
+  if (record?.state === "unknown") throw newerFormatError();
   return record;
 }
 

@@ -3,7 +3,7 @@ import { invalid } from "../../core/errors.ts";
 import type { RunOptions } from "../../core/index.ts";
 import { checkJob, DAY_MS, TASK_LIMITS } from "../../runs/check.ts";
 import type { JobHistory, RunRecord, TaskRecord } from "../../runs/commands/task-commands.ts";
-import { inParts, TASKS_PER_SCRIPT } from "../../runs/commands/task-reader.ts";
+import { chunk, TASKS_PER_SCRIPT } from "../../runs/commands/task-reader.ts";
 import type { Context } from "../../runs/context.ts";
 import type { ScheduleDialect } from "../schedule/expression.ts";
 import { parseSchedule, parseStored, type Schedule, timesBetween } from "../schedule/schedule.ts";
@@ -93,7 +93,7 @@ export async function readRecords(
   const tasks = times.map((at) => ({ job, occurrence: new Date(at).toISOString() }));
   const records: (TaskRecord | null)[] = [];
   // Run the scripts sequentially, because concurrent ones would all drain the report's retry budget together.
-  for (const part of inParts(tasks, TASKS_PER_SCRIPT))
+  for (const part of chunk(tasks, TASKS_PER_SCRIPT))
     records.push(...(await commands.look({ tasks: part, results: false }, options)).records);
   return new Map(times.map((at, i) => [at, records[i] ?? null]));
 }

@@ -22,7 +22,7 @@ import {
 // reported twice after a real crash, which is better than never.
 
 /** A Worker keeps running for 30 seconds after responding, and `onMissed` needs part of that time. */
-const PATIENCE_MS = 20_000;
+const RETRY_WINDOW_MS = 20_000;
 /** Shared by all of a report's requests, because a Worker can send only 50. */
 const MAX_FAILED_TRIES = 8;
 
@@ -34,7 +34,7 @@ export async function missedBetween(
   [previousAt, currentAt]: readonly [number, number],
 ): Promise<readonly Missed[]> {
   const times = timesBetween(schedule, previousAt - 1, currentAt - 1, MAX_REPORTED + 1);
-  const patience = createPatience();
+  const patience = createRetryWindow();
   const records = await readRecords(context, job, times, patience);
   // Usually there's only the previous time and it succeeded, so the history isn't needed.
   if (withoutSuccess(records, new Map()).length === 0) return [];
@@ -61,7 +61,7 @@ export async function missedBeforeId(
   attempt: number,
   schedule: Schedule,
 ): Promise<readonly Missed[]> {
-  const patience = createPatience();
+  const patience = createRetryWindow();
   const history = await readWholeHistory(context, job, patience);
   const { runs, scheduledSince } = history;
   const started = runs.filter(hasStarted);
@@ -109,11 +109,11 @@ async function missedIn(
 }
 
 /** The next run assumes this report was made, so its requests must survive an outage. */
-function createPatience(): RunOptions {
+function createRetryWindow(): RunOptions {
   let failedTries = 0;
   return {
-    patienceMs: PATIENCE_MS,
-    spread: { tries: MAX_FAILED_TRIES, overMs: PATIENCE_MS },
+    patienceMs: RETRY_WINDOW_MS,
+    spread: { tries: MAX_FAILED_TRIES, overMs: RETRY_WINDOW_MS },
     retryWhile: () => ++failedTries < MAX_FAILED_TRIES,
   };
 }

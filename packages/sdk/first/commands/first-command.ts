@@ -1,4 +1,4 @@
-import { garbage } from "../../core/commands/replies.ts";
+import { malformedReplyError } from "../../core/commands/replies.ts";
 import { encodeName } from "../../core/names.ts";
 import type { RunOptions, Store } from "../../core/store/store.ts";
 import { firstScript } from "./scripts.generated.ts";
@@ -23,7 +23,7 @@ export function firstCommand(store: Store, namespace: string): FirstCommand {
   return async ({ key, callId, forMs }, options) => {
     const reply = await store.run(firstScript, [firstKey(namespace, key)], [callId, String(forMs)], options);
     // Don't mistake an unexpected reply for a duplicate, which would skip the work.
-    if (reply !== 0 && reply !== 1) throw garbage();
+    if (reply !== 0 && reply !== 1) throw malformedReplyError();
     return reply === 1;
   };
 }

@@ -3,7 +3,7 @@ import { isResponse } from "../../runs/results/response-rule.ts";
 import { asThrownSuccess } from "../../runs/results/thrown-success.ts";
 import { discardRest, isStream } from "../bodies.ts";
 import type { Work } from "../handle-once.ts";
-import { freesKey, type StoreRules, type Verdict, verdictAfterCutOff } from "../remember.ts";
+import { freesKey, type StoredOutcome, type StoreRules, storedOutcomeAfterCutOff } from "../remember.ts";
 import { readResponse, withheld } from "../stored-response.ts";
 import { afterCollecting } from "../time-limit.ts";
 
@@ -21,8 +21,8 @@ export function followHandler(
   const ended = result.then(responseForReturned, responseForThrown);
   let isAbandoned = false;
 
-  async function chooseWhatToStore(response: Response | undefined): Promise<Verdict> {
-    if (!isResponse(response)) return verdictAfterCutOff(rules);
+  async function chooseWhatToStore(response: Response | undefined): Promise<StoredOutcome> {
+    if (!isResponse(response)) return storedOutcomeAfterCutOff(rules);
     if (freesKey(response, rules)) return undefined;
     if (await result.then(isInner, isInner)) return withheld(response);
     const { stored, unread } = await readResponse(copyUnlessStream(response), rules);
@@ -30,20 +30,20 @@ export function followHandler(
     if (unread !== response) unread.body?.cancel().catch(() => {});
     if (!isAbandoned || !("notKept" in stored)) return stored;
     if (response.body) await discardRest(response.body.getReader(), lost);
-    return verdictAfterCutOff(rules);
+    return storedOutcomeAfterCutOff(rules);
   }
 
-  const markIfThrown = (stored: Verdict) =>
+  const markIfThrown = (stored: StoredOutcome) =>
     result.then(
       () => stored,
-      (): Verdict => stored && { ...stored, thrown: true },
+      (): StoredOutcome => stored && { ...stored, thrown: true },
     );
 
   return {
     verdict: ended
       .then(chooseWhatToStore)
       .then(markIfThrown)
-      .catch(() => verdictAfterCutOff(rules)),
+      .catch(() => storedOutcomeAfterCutOff(rules)),
     mustNotWait: afterCollecting(ended.catch(() => {})),
     abandon() {
       isAbandoned = true;

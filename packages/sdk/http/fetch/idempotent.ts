@@ -1,7 +1,7 @@
 import type { NotInferred } from "../../runs/no-infer.ts";
 import { correctEncoding } from "../fetched-response.ts";
 import { checkHandler, createGuard } from "../guard.ts";
-import { findInnerRequest, noteAnswer, supersede } from "../nesting.ts";
+import { findInnerRequest, recordResponse, supersede } from "../nesting.ts";
 import type { IdempotentOptions } from "../options.ts";
 import { Problem } from "../problem.ts";
 import { describeBody } from "../request.ts";
@@ -80,7 +80,7 @@ export function idempotent<
       outcome === "answered"
         ? (ownResponse ?? callHandler()).then((own) => correctEncoding(own, request.signal))
         : Promise.resolve(outcome);
-    const note = (answer: unknown) => noteAnswer(answer, guard, request);
+    const note = (answer: unknown) => recordResponse(answer, guard, request);
     response.then(note, note);
     return response;
   };

@@ -2,7 +2,7 @@ import type { Context, Env, MiddlewareHandler, Next } from "hono";
 import type { StatusCode } from "hono/utils/http-status";
 import type { OnceCall } from "../../once/options.ts";
 import { createGuard, type Guard } from "../guard.ts";
-import { findInnerRequest, noteAnswer } from "../nesting.ts";
+import { findInnerRequest, recordResponse } from "../nesting.ts";
 import type { RequestRules } from "../options.ts";
 import { type IdempotentRun, setRun } from "../run.ts";
 import { withheld } from "../stored-response.ts";
@@ -10,7 +10,7 @@ import { type DefaultStoreOptions, platformOf, type StoreOptions } from "./conne
 import { type Handling, startHandling } from "./follow/handling.ts";
 import { readHeaders } from "./follow/late-headers.ts";
 import { realContext } from "./follow/mounted.ts";
-import { asRefusal, dropAnswer, Refusal } from "./refusal.ts";
+import { asRefusal, dropResponse, Refusal } from "./refusal.ts";
 import { chooseWhatToStore } from "./remember.ts";
 import { readBody } from "./request-body.ts";
 
@@ -101,17 +101,17 @@ async function handle<E extends Env>(
         choice = chosen;
         return isOfOtherRoute && chosen.stored ? withheld(chosen.stored) : chosen.stored;
       });
-      return { verdict, mustNotWait: handling.answeredEarly, abandon: () => void dropAnswer(c) };
+      return { verdict, mustNotWait: handling.answeredEarly, abandon: () => void dropResponse(c) };
     },
   });
   if (typeof outcome !== "string") {
     const response = c.finalized ? outcome : withEarlierHeaders(c, outcome);
-    noteAnswer(response, guard, c.req.raw);
+    recordResponse(response, guard, c.req.raw);
     return response;
   }
   await (outcome === "unguarded" ? next() : handling?.returned);
   if ("bodyError" in choice) throw choice.bodyError;
-  if (handling && c.finalized) noteAnswer(c.res, guard, c.req.raw);
+  if (handling && c.finalized) recordResponse(c.res, guard, c.req.raw);
   return undefined;
 }
 

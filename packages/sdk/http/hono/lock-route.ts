@@ -4,8 +4,8 @@ import { sleep, systemClock } from "../../core/clock.ts";
 import { invalid } from "../../core/errors.ts";
 import { type Lease, LockLostError } from "../../core/index.ts";
 import { createMutexesFor } from "../../core/kinds/mutexes.ts";
+import { actualLossSignal } from "../../core/lease/actual-loss.ts";
 import { beginWork } from "../../core/lease/begin-work.ts";
-import { trueLoss } from "../../core/lease/true-loss.ts";
 import type { AcquireOptions } from "../../core/mutex/index.ts";
 import { withResolvers } from "../../runs/with-resolvers.ts";
 import { type ConnectionOptions, clientFor } from "../connection.ts";
@@ -15,7 +15,7 @@ import { type DefaultStoreOptions, platformOf, type StoreOptions, waitUntilOf } 
 import { discardBody, isTaken } from "./follow/body-end.ts";
 import { type Handling, startHandling } from "./follow/handling.ts";
 import { realContext } from "./follow/mounted.ts";
-import { asRefusal, dropAnswer, refusalBeforeHandler } from "./refusal.ts";
+import { asRefusal, dropResponse, refusalBeforeHandler } from "./refusal.ts";
 import { sendUnderLock } from "./send-under-lock.ts";
 
 interface Settings {
@@ -126,7 +126,7 @@ export function lockRoute<E extends Env = Env>(
       await handleUnderLock(c, next, { lease, release, timeoutMs });
     } catch (error) {
       if (!(error instanceof LockLostError && error === lease.signal.reason)) throw error;
-      dropAnswer(c)
+      dropResponse(c)
         ?.body?.cancel()
         .catch(() => {});
       throw asRefusal(problemFor(error, "held"));
@@ -156,13 +156,13 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
     if (mayStillRun || isResponseHidden) return;
     // Let `idempotency` copy the handler's response first, in case it needs to store it.
     await sleep(systemClock, 0);
-    if ((await discardBody(ownResponse, trueLoss(lease))) === "ended") await release();
+    if ((await discardBody(ownResponse, actualLossSignal(lease))) === "ended") await release();
   }
   /** A middleware may have replaced a response whose body is still being written. */
   async function releaseAfterSent(): Promise<void> {
     const { ownResponse } = await ended;
     // If middleware took the handler's body, it forwarded it in the body that was sent.
-    if ((await discardBody(ownResponse, trueLoss(lease))) !== "cancelled") await release();
+    if ((await discardBody(ownResponse, actualLossSignal(lease))) !== "cancelled") await release();
   }
   const end = await withTimeout(timeoutMs, Promise.race([answeredEarly, ended])).catch((error: unknown) => {
     void releaseAfterUnsent();
@@ -179,7 +179,7 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
     return returned;
   }
   try {
-    const lost = trueLoss(lease);
+    const lost = actualLossSignal(lease);
     lost.throwIfAborted();
     await sendUnderLock(c, lost, () => briefly(releaseAfterSent()));
   } catch (error) {

@@ -51,7 +51,7 @@ const FOR_BROWSERS = /^(access-control-.*|vary)$/;
  * Removes and returns the context's response, so its headers aren't merged into the next one. CORS headers are kept. If
  * there's no response, all headers are kept.
  */
-export function dropAnswer(c: Context): Response | undefined {
+export function dropResponse(c: Context): Response | undefined {
   if (!c.finalized) return undefined;
   const dropped = c.res;
   c.res = undefined;

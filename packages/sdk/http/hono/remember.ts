@@ -1,7 +1,7 @@
 import type { Context } from "hono";
 import { cloneOf } from "../../runs/results/clone.ts";
 import { correctEncoding } from "../fetched-response.ts";
-import { bringsStatus, freesKey, type StoreRules, type Verdict } from "../remember.ts";
+import { bringsStatus, freesKey, type StoredOutcome, type StoreRules } from "../remember.ts";
 import { INTERRUPTED, readResponse, type StoredParts, type StoredResponse } from "../stored-response.ts";
 import { discardBody, watchEnd } from "./follow/body-end.ts";
 import { replaceWithCopy } from "./follow/context-writes.ts";
@@ -12,7 +12,7 @@ import { isRefusalBeforeHandler, Refusal } from "./refusal.ts";
 // Chooses the response to store: `c.res`, unless the client got something other than the handler's response.
 
 interface Choice {
-  readonly stored: Verdict;
+  readonly stored: StoredOutcome;
   /** The error from reading the client's response body. */
   readonly bodyError?: unknown;
 }

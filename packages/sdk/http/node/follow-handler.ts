@@ -1,15 +1,15 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
-import { endingOf, isResponse, mayBeTimeout } from "../../runs/results/response-rule.ts";
+import { classifyResponse, isResponse, mayBeTimeout } from "../../runs/results/response-rule.ts";
 import { readUpTo } from "../bodies.ts";
 import type { Work } from "../handle-once.ts";
 import {
   bringsStatus,
   freesKey,
   repeatsAfterCutOff,
+  type StoredOutcome,
   type StoreRules,
-  type Verdict,
-  verdictAfterCutOff,
+  storedOutcomeAfterCutOff,
 } from "../remember.ts";
 import { type Kept, readResponse } from "../stored-response.ts";
 import { afterCollecting } from "../time-limit.ts";
@@ -109,7 +109,7 @@ export function followHandler<Given extends object>(
   const ended = Promise.race([settled, stranded]);
 
   /** Rejects if the handler's outcome is unknown. */
-  async function judge(recorded: Recorded | undefined): Promise<Verdict> {
+  async function judge(recorded: Recorded | undefined): Promise<StoredOutcome> {
     if (!recorded) throw new Error("the response was interrupted.");
     if (hasTimedOut()) throw new Error("the framework sent a timeout response.");
     const { status } = recorded;
@@ -119,7 +119,7 @@ export function followHandler<Given extends object>(
     const stored = { ...(await readResponse(response, rules)).stored, status };
     const error = passedOn?.error;
     const kept: Kept =
-      bringsStatus(error) && !isMadeToBeAnswered(error) ? { ...stored, mayHaveWorked: true } : stored;
+      bringsStatus(error) && !isHttpError(error) ? { ...stored, mayHaveWorked: true } : stored;
     if (status < 400) return kept;
     const said = error ? meaningOf(error) : response;
     const isFreeing = freesKey(said, rules);
@@ -142,7 +142,7 @@ export function followHandler<Given extends object>(
     if (passedOn) return isTimeoutStatus || (isFreeing && mayBeTimeout(status));
     if (ownStatuses.has(status)) return false;
     // A 500 after the handler finishes comes from the framework, for example when it can't serialize a value.
-    const ending = endingOf(head);
+    const ending = classifyResponse(head);
     return isFreeing || isTimeoutStatus || ending === "refused" || (ending === "failed" && isRunning);
   }
 
@@ -155,7 +155,7 @@ export function followHandler<Given extends object>(
     .finally(recording.stop)
     .finally(stopWatchingSocket)
     // The key stays in progress while the handler is known to be running.
-    .catch(() => ended.then(() => verdictAfterCutOff(rules)));
+    .catch(() => ended.then(() => storedOutcomeAfterCutOff(rules)));
   const mustNotWait = afterCollecting(recording.begun);
   return { result, release: recording.release, verdict, mustNotWait, abandon() {} };
 }
@@ -173,16 +173,14 @@ function toResponse({ status, headers, body }: Recorded): Response {
  * Only errors from http-errors or @fastify/error count as the handler's own response. Any other error's status may come
  * from a request that failed partway through the work.
  */
-function isMadeToBeAnswered(error: unknown): boolean {
+function isHttpError(error: unknown): boolean {
   const { name, expose } = Object(error);
   return typeof expose === "boolean" || name === "FastifyError";
 }
 
 function meaningOf(error: unknown): Pick<Response, "status" | "headers"> {
   const { statusCode = 500, headers } = Object(error);
-  return isMadeToBeAnswered(error)
-    ? { status: statusCode, headers }
-    : { status: 500, headers: new Headers() };
+  return isHttpError(error) ? { status: statusCode, headers } : { status: 500, headers: new Headers() };
 }
 
 /** Returns a function that stops watching. Test mocks may not have a real socket. */

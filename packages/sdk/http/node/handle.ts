@@ -7,7 +7,7 @@ import { idempotentRun, setRun } from "../run.ts";
 import { followHandler, type NodeCall, type NodeWork } from "./follow-handler.ts";
 import { toHeaders } from "./head.ts";
 import { describeParsed, headOf, type ParsedRequest } from "./request.ts";
-import { outputOf, readAnswer, send, sendInstead } from "./send.ts";
+import { bufferResponse, outputOf, send, sendInstead } from "./send.ts";
 
 /** A handler whose types are inferred from its route, so no framework has to be imported. */
 // biome-ignore lint/suspicious/noExplicitAny: any other type would have to match the framework's types
@@ -66,7 +66,7 @@ export async function handleOnNode<Args extends readonly [ParsedRequest, object]
     });
     if (outcome === "unguarded") return callHandler(given, (_, next) => next());
     if (outcome !== "answered") {
-      const ours = await readAnswer(outcome, headers);
+      const ours = await bufferResponse(outcome, headers);
       if (!response.headersSent) (work ? sendInstead : send)(response, output, ours);
     }
     work?.release();

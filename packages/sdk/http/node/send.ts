@@ -11,14 +11,17 @@ export function outputOf(target: ServerResponse): Output {
 }
 
 /** A fully buffered Holdfast response: a replay or a problem. */
-export interface Answer {
+export interface NodeResponseData {
   readonly status: number;
   readonly headers: OutgoingHttpHeaders;
   readonly body: Buffer;
 }
 
 /** @param added - Headers the framework collected for every response, such as CORS headers. */
-export async function readAnswer(response: Response, added: OutgoingHttpHeaders): Promise<Answer> {
+export async function bufferResponse(
+  response: Response,
+  added: OutgoingHttpHeaders,
+): Promise<NodeResponseData> {
   const body = Buffer.from(await response.arrayBuffer());
   const length = body.length > 0 && { "content-length": body.length };
   return {
@@ -28,7 +31,11 @@ export async function readAnswer(response: Response, added: OutgoingHttpHeaders)
   };
 }
 
-export function send(target: ServerResponse, output: Output, { status, headers, body }: Answer): void {
+export function send(
+  target: ServerResponse,
+  output: Output,
+  { status, headers, body }: NodeResponseData,
+): void {
   for (const [name, value] of Object.entries(headers)) if (value !== undefined) target.setHeader(name, value);
   target.statusCode = status;
   output.writeHead(status);
@@ -39,7 +46,7 @@ export function send(target: ServerResponse, output: Output, { status, headers, 
  * Responds to the client while the handler keeps running. The handler sees an unsent response and writes to it as
  * usual. That output is only recorded, so a retry can replay it.
  */
-export function sendInstead(target: ServerResponse, output: Output, answer: Answer): void {
+export function sendInstead(target: ServerResponse, output: Output, answer: NodeResponseData): void {
   const spare = spareOf(target);
   for (const name of target.getHeaderNames()) target.removeHeader(name);
   send(target, output, answer);

@@ -14,17 +14,23 @@ export function keyCommands(store: Store, namespace: string, locks?: InspectsLoc
   if (isCronStore(store)) return store.cronCommands(store, namespace, locks);
   const readTasks = createTaskReader(store, namespace, locks);
   return {
-    begin: async (ask, options) =>
+    begin: async (request, options) =>
       decodeBegin(
-        await sendScript(store, beginOnceScript, taskKeys(namespace, ask.task), beginArguments(ask), options),
+        await sendScript(
+          store,
+          beginOnceScript,
+          taskKeys(namespace, request.task),
+          beginArguments(request),
+          options,
+        ),
       ),
-    finish: async (ask, options) =>
+    finish: async (request, options) =>
       decodeFinish(
         await sendScript(
           store,
           finishOnceScript,
-          taskKeys(namespace, ask.task),
-          finishArguments(namespace, ask),
+          taskKeys(namespace, request.task),
+          finishArguments(namespace, request),
           options,
         ),
       ),
@@ -45,8 +51,8 @@ export function keyCommands(store: Store, namespace: string, locks?: InspectsLoc
   };
 }
 
-function beginArguments(ask: BeginAsk): unknown[] {
-  const { fence, round, lock, attempts, lockAtMostForMs, keepForMs, fingerprint, held, ends } = ask;
+function beginArguments(request: BeginAsk): unknown[] {
+  const { fence, round, lock, attempts, lockAtMostForMs, keepForMs, fingerprint, held, ends } = request;
   return [
     fence,
     round,
@@ -60,17 +66,17 @@ function beginArguments(ask: BeginAsk): unknown[] {
   ];
 }
 
-function finishArguments(namespace: string, ask: FinishAsk): unknown[] {
+function finishArguments(namespace: string, request: FinishAsk): unknown[] {
   return [
-    ask.fence,
-    ask.round,
-    ask.state,
-    ask.result ?? "",
-    ask.resultTypes ?? "",
-    Number(ask.remembered),
-    ask.error ?? "",
-    ask.keepForMs,
-    ask.lockAtMostForMs,
-    storedChannel(namespace, onceChannel(taskLock(ask.task))),
+    request.fence,
+    request.round,
+    request.state,
+    request.result ?? "",
+    request.resultTypes ?? "",
+    Number(request.remembered),
+    request.error ?? "",
+    request.keepForMs,
+    request.lockAtMostForMs,
+    storedChannel(namespace, onceChannel(taskLock(request.task))),
   ];
 }

@@ -1,18 +1,18 @@
 import { storedChannel } from "../../core/commands/channels.ts";
-import { decodeWhole, garbage, list, text } from "../../core/commands/replies.ts";
+import { decodeInteger, list, malformedReplyError, text } from "../../core/commands/replies.ts";
 import { workScripts } from "../../core/commands/work.ts";
 import type { Emit } from "../../core/events.ts";
 import type { Reply, Store } from "../../core/index.ts";
-import { type CarriedCommands, decodeFinishWithRelease } from "../../runs/commands/carried-commands.ts";
+import { type CombinedCommands, decodeFinishWithRelease } from "../../runs/commands/combined-commands.ts";
 import { onceChannel, taskKeys, taskLock } from "../../runs/commands/keys.ts";
-import { newerFormat } from "../../runs/commands/replies.ts";
+import { newerFormatError } from "../../runs/commands/replies.ts";
 import type { BeginAsk, FinishAsk } from "../../runs/commands/task-commands.ts";
 import { acquireAndBeginScript, finishAndReleaseScript, withdrawStartScript } from "./scripts.generated.ts";
 
 /** Identifies one start request from a `once` call. `id` stays the same across retries. */
 export type OnceCallId = Pick<BeginAsk, "task" | "id">;
 
-export type OnceBeginAsk = OnceCallId &
+export type OnceBeginRequest = OnceCallId &
   Pick<BeginAsk, "lockAtMostForMs" | "keepForMs" | "fingerprint"> & {
     /**
      * The attempt this call waited for, or 0 for none. The call gets that attempt's result even if it isn't kept for
@@ -41,13 +41,13 @@ export type OnceBeginReply =
   | Failed
   | { readonly state: "mismatch" | "stale" };
 
-export type OnceFinishAsk = Pick<
+export type OnceFinishRequest = Pick<
   FinishAsk,
   "task" | "state" | "result" | "resultTypes" | "remembered" | "error" | "keepForMs"
 > & { readonly attempt: number; readonly endedAt: number };
 
 /** The `once` commands that piggyback on acquiring and releasing the lock. */
-export type OnceCommands = CarriedCommands<OnceCallId, OnceBeginAsk, OnceBeginReply, OnceFinishAsk>;
+export type OnceCommands = CombinedCommands<OnceCallId, OnceBeginRequest, OnceBeginReply, OnceFinishRequest>;
 
 /** A store that implements these commands itself. */
 export interface OnceStore extends Store {
@@ -58,32 +58,32 @@ export function onceCommands(store: Store, namespace: string, emit: Emit): OnceC
   if ("onceCommands" in store) return (store as OnceStore).onceCommands(store, namespace);
   const scripts = workScripts(store, namespace, emit);
   return {
-    async acquireAndBegin(ask, ...acquire) {
+    async acquireAndBegin(request, ...acquire) {
       const args = [
-        ask.id,
-        ask.lockAtMostForMs,
-        ask.keepForMs,
-        ask.fingerprint,
-        ask.awaitedAttempt,
-        Number(ask.shareFailure),
+        request.id,
+        request.lockAtMostForMs,
+        request.keepForMs,
+        request.fingerprint,
+        request.awaitedAttempt,
+        Number(request.shareFailure),
       ];
-      const keys = taskKeys(namespace, ask.task);
+      const keys = taskKeys(namespace, request.task);
       const { lock, work } = await scripts.acquire({ script: acquireAndBeginScript, keys, args }, ...acquire);
       return { lock, work: decodeBegin(work) };
     },
-    async finishAndRelease(ask, ...release) {
+    async finishAndRelease(request, ...release) {
       const args = [
-        ask.state,
-        ask.attempt,
-        ask.endedAt,
-        ask.result ?? "",
-        ask.resultTypes ?? "",
-        Number(ask.remembered),
-        ask.error ?? "",
-        ask.keepForMs,
-        storedChannel(namespace, onceChannel(taskLock(ask.task))),
+        request.state,
+        request.attempt,
+        request.endedAt,
+        request.result ?? "",
+        request.resultTypes ?? "",
+        Number(request.remembered),
+        request.error ?? "",
+        request.keepForMs,
+        storedChannel(namespace, onceChannel(taskLock(request.task))),
       ];
-      const keys = taskKeys(namespace, ask.task);
+      const keys = taskKeys(namespace, request.task);
       const work = { script: finishAndReleaseScript, keys, args };
       return decodeFinishWithRelease(await scripts.release(work, ...release));
     },
@@ -97,7 +97,12 @@ function decodeBegin(reply: Reply): OnceBeginReply {
   switch (state) {
     case "began": {
       const [now, attempt, interrupted] = fields;
-      return { state, now: decodeWhole(now), attempt: decodeWhole(attempt), interrupted: interrupted === 1 };
+      return {
+        state,
+        now: decodeInteger(now),
+        attempt: decodeInteger(attempt),
+        interrupted: interrupted === 1,
+      };
     }
     case "succeeded": {
       const [isStored, result, types] = fields;
@@ -111,7 +116,7 @@ function decodeBegin(reply: Reply): OnceBeginReply {
     }
     case "busy": {
       const [attempt, isRunning] = fields;
-      return { state, attempt: decodeWhole(attempt), isRunning: isRunning === 1 };
+      return { state, attempt: decodeInteger(attempt), isRunning: isRunning === 1 };
     }
     case "failed": {
       const [error, details] = fields;
@@ -121,6 +126,6 @@ function decodeBegin(reply: Reply): OnceBeginReply {
     case "stale":
       return { state };
     default:
-      throw state === "newer" ? newerFormat() : garbage();
+      throw state === "newer" ? newerFormatError() : malformedReplyError();
   }
 }

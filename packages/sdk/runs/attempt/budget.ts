@@ -33,22 +33,22 @@ export function splitBudget(maxRequests: number | undefined): RequestBudget {
 }
 
 /**
- * Returns a TTL long enough for the renewal budget to cover `lockAtMostForMs`: `givenMs` if set, otherwise at least
+ * Returns a TTL long enough for the renewal budget to cover `lockAtMostForMs`: `requestedMs` if set, otherwise at least
  * `defaultMs` (capped at `lockAtMostForMs`).
  *
- * @throws HoldfastError `invalid-argument` if `givenMs` needs too many renewals.
+ * @throws HoldfastError `invalid-argument` if `requestedMs` needs too many renewals.
  */
 export function ttlWithin(
   { renewals }: RequestBudget,
   lockAtMostForMs: number,
-  givenMs: number | undefined,
+  requestedMs: number | undefined,
   defaultMs: number,
 ): number {
   const minMs = Math.ceil((RENEWALS_PER_TTL * lockAtMostForMs) / renewals);
-  if (givenMs === undefined) return Math.min(Math.max(defaultMs, minMs), lockAtMostForMs);
-  if (givenMs < minMs)
+  if (requestedMs === undefined) return Math.min(Math.max(defaultMs, minMs), lockAtMostForMs);
+  if (requestedMs < minMs)
     throw invalid(
       `maxRequests allows only ${renewals} renewals within lockAtMostForMs: set ttlMs to at least ${minMs} or omit it.`,
     );
-  return givenMs;
+  return requestedMs;
 }

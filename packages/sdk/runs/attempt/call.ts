@@ -10,25 +10,25 @@ type Work<Run, T> = (run: Run) => T | Promise<T>;
  */
 export async function runCall<Planned extends Plan, Run, T, Result>(
   { open }: Pick<TaskContext, "open">,
-  given: Planned,
+  basePlan: Planned,
   fn: Work<Run, T>,
   call: (plan: Planned, fn: Work<Run, T>) => Promise<Result>,
 ): Promise<Result> {
-  const ownErrors = new Set<unknown>();
+  const fnErrors = new Set<unknown>();
   async function work(run: Run): Promise<T> {
     try {
       return await fn(run);
     } catch (error) {
-      ownErrors.add(error);
+      fnErrors.add(error);
       throw error;
     }
   }
-  return await open.closing.run(given, async (plan) => {
+  return await open.closing.run(basePlan, async (plan) => {
     const end = open.begin();
     try {
       return await call(plan, work);
     } catch (error) {
-      throw ownErrors.has(error) ? error : withLock(error, [plan.lockName], plan);
+      throw fnErrors.has(error) ? error : withLock(error, [plan.lockName], plan);
     } finally {
       end();
     }

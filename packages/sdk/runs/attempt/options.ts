@@ -41,7 +41,7 @@ export interface CommonOptions {
   readonly signal?: AbortSignal;
 }
 
-export const COMMON: readonly (keyof CommonOptions)[] = [
+export const COMMON_OPTIONS: readonly (keyof CommonOptions)[] = [
   "lockAtMostForMs",
   "ttlMs",
   "graceMs",
@@ -57,24 +57,24 @@ const DEFAULT_GRACE_MS = 5000;
 /** Validates the options that jobs share with `once`. The remaining plan fields get the values `once` uses. */
 export function parsePlan(
   task: Task,
-  given: CommonOptions & { keepForMs: number; waitMs?: number; lockAtLeastForMs?: number },
+  options: CommonOptions & { keepForMs: number; waitMs?: number; lockAtLeastForMs?: number },
   minKeepMs: number,
 ): Plan {
-  const { lockAtMostForMs = HOUR_MS, lockAtLeastForMs = 0, keepForMs, signal } = given;
+  const { lockAtMostForMs = HOUR_MS, lockAtLeastForMs = 0, keepForMs, signal } = options;
   checkMs("lockAtMostForMs", lockAtMostForMs, TASK_LIMITS.lockAtMostForMs.min, DAY_MS);
-  const budget = splitBudget(given.maxRequests);
-  const { waitMs = lockAtMostForMs } = given;
-  const { graceMs = DEFAULT_GRACE_MS, maxResultLength = DEFAULT_RESULT_LENGTH } = given;
-  const most = " (at most lockAtMostForMs)";
+  const budget = splitBudget(options.maxRequests);
+  const { waitMs = lockAtMostForMs } = options;
+  const { graceMs = DEFAULT_GRACE_MS, maxResultLength = DEFAULT_RESULT_LENGTH } = options;
+  const maxHint = " (at most lockAtMostForMs)";
   checkSignal(signal);
-  if (given.ttlMs !== undefined) checkMs("ttlMs", given.ttlMs, MIN_TTL_MS, lockAtMostForMs, most);
+  if (options.ttlMs !== undefined) checkMs("ttlMs", options.ttlMs, MIN_TTL_MS, lockAtMostForMs, maxHint);
   return {
-    ask: {
+    params: {
       task,
       lock: "task",
       attempts: 0,
       lockAtMostForMs,
-      lockAtLeastForMs: checkMs("lockAtLeastForMs", lockAtLeastForMs, 0, lockAtMostForMs, most),
+      lockAtLeastForMs: checkMs("lockAtLeastForMs", lockAtLeastForMs, 0, lockAtMostForMs, maxHint),
       keepForMs: checkMs("keepForMs", keepForMs, minKeepMs, TASK_LIMITS.keepForMs.max),
       scheduledAt: null,
       schedule: null,
@@ -83,7 +83,7 @@ export function parsePlan(
       fingerprint: "",
     },
     lockName: taskLock(task),
-    ttlMs: ttlWithin(budget, lockAtMostForMs, given.ttlMs, DEFAULT_TTL_MS),
+    ttlMs: ttlWithin(budget, lockAtMostForMs, options.ttlMs, DEFAULT_TTL_MS),
     budget,
     graceMs: checkMs("graceMs", graceMs, 0, DAY_MS),
     waitMs: checkMs("waitMs", waitMs, LIMITS.waitMs.min, LIMITS.waitMs.max),

@@ -1,8 +1,8 @@
-import { atMost, sleep } from "../../core/clock.ts";
+import { raceTimeout, sleep } from "../../core/clock.ts";
 import { hasCode, UnacknowledgedError } from "../../core/errors.ts";
 import type { Clock, Lease, RunOptions } from "../../core/index.ts";
-import { leaveAfter } from "../../core/lease/held-lease.ts";
-import { trueLoss } from "../../core/lease/true-loss.ts";
+import { actualLossSignal } from "../../core/lease/actual-loss.ts";
+import { deferRelease } from "../../core/lease/held-lease.ts";
 import { FINISHED_WAIT_MS, keepTrying } from "../../core/store/retry.ts";
 import type { FinishAsk, FinishReply } from "../commands/task-commands.ts";
 import type { TaskContext } from "../context.ts";
@@ -27,13 +27,13 @@ const NO_RESULT: Omit<EndRecord, "state"> = { result: null, remembered: true, er
 export const WITHDRAWN: EndRecord = { ...NO_RESULT, state: "withdrawn" };
 
 /** The `FinishAsk` fields that `EndRecord` doesn't cover. */
-export function describeAttempt({ host }: TaskContext, { ask }: Plan, fence: number, round: number) {
-  const { task, keepForMs, lockAtMostForMs, metadata } = ask;
+export function attemptFields({ host }: TaskContext, { params }: Plan, fence: number, round: number) {
+  const { task, keepForMs, lockAtMostForMs, metadata } = params;
   return { task, fence, round, keepForMs, lockAtMostForMs, host, metadata };
 }
 
 export function finishCommand(context: TaskContext, plan: Plan, fence: number, round: number): Finish {
-  const attempt = describeAttempt(context, plan, fence, round);
+  const attempt = attemptFields(context, plan, fence, round);
   return async (record, options) => (await context.commands.finish({ ...attempt, ...record }, options)).state;
 }
 
@@ -44,7 +44,7 @@ export interface RecordedEnd {
   readonly wasTooLarge: boolean;
 }
 
-const UNANSWERED: RecordedEnd = { state: undefined, wasTooLarge: false };
+const NO_REPLY: RecordedEnd = { state: undefined, wasTooLarge: false };
 
 /**
  * Records an attempt's outcome. If the store doesn't respond promptly, the caller gets its result while the request is
@@ -57,12 +57,12 @@ export async function recordEnd(
   finish: Finish,
   record: EndRecord,
 ): Promise<RecordedEnd> {
-  const recording = sendEnd(clock, trueLoss(lease).aborted ? 0 : ttlMs, finish, record);
-  const recorded = await atMost(clock, FINISHED_WAIT_MS, recording, undefined);
+  const recording = sendEnd(clock, actualLossSignal(lease).aborted ? 0 : ttlMs, finish, record);
+  const recorded = await raceTimeout(clock, FINISHED_WAIT_MS, recording, undefined);
   if (recorded) return recorded;
   background(recording);
-  leaveAfter(lease, recording);
-  return UNANSWERED;
+  deferRelease(lease, recording);
+  return NO_REPLY;
 }
 
 /** Never rejects. Its timers keep Node alive, because an unrecorded run would run again. */
@@ -73,8 +73,7 @@ async function sendEnd(clock: Clock, forMs: number, finish: Finish, record: EndR
       wasTooLarge: false,
     };
   } catch (error) {
-    if (record.result === null || !hasCode(error, "refused") || error.reason !== "too-large")
-      return UNANSWERED;
+    if (record.result === null || !hasCode(error, "refused") || error.reason !== "too-large") return NO_REPLY;
     const { resultTypes: _, ...rest } = record;
     const { state } = await sendEnd(clock, forMs, finish, { ...rest, result: null, remembered: false });
     return { state, wasTooLarge: true };
@@ -91,31 +90,31 @@ export function withdraw(
 ): void {
   const sendWithinQuota = (options: RunOptions) =>
     send(options).catch((error: unknown) => {
-      if (!isPlanUsedUp(error)) throw error;
+      if (!isQuotaExceeded(error)) throw error;
     });
   background(keepTrying(clock, WITHDRAW_FOR_MS, sendWithinQuota, { background: true }));
 }
 
-const FIRST_PAUSE_MS = 1000;
+const FIRST_DELAY_MS = 1000;
 
 /**
  * Like `withdraw`, for jobs with a small request budget: a Worker gets 50 requests total, and every delivery hits the
  * outage again. Delays double until the lease would have expired. Returns whether the store responded.
  */
-export async function withdrawSparingly(
+export async function withdrawWithBackoff(
   clock: Clock,
   ttlMs: number,
   send: (options: RunOptions) => Promise<unknown>,
 ): Promise<boolean> {
   const until = clock.now() + Math.max(ttlMs, WITHDRAW_FOR_MS);
-  for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs *= 2) {
+  for (let delayMs = FIRST_DELAY_MS; ; delayMs *= 2) {
     try {
       await send({ background: true, patienceMs: 0, retryWhile: () => false });
       return true;
     } catch {
       if (clock.now() >= until) return false;
     }
-    await sleep(clock, Math.min(pauseMs, until - clock.now()), undefined, true);
+    await sleep(clock, Math.min(delayMs, until - clock.now()), undefined, true);
   }
 }
 
@@ -123,6 +122,6 @@ export async function withdrawSparingly(
  * Whether the daily or monthly quota is exhausted. Excludes a full database, which may stop a script partway and can
  * recover sooner.
  */
-function isPlanUsedUp(error: unknown): boolean {
+function isQuotaExceeded(error: unknown): boolean {
   return hasCode(error, "refused") && error.reason === "quota" && !(error instanceof UnacknowledgedError);
 }

@@ -1,15 +1,15 @@
 import { randomToken } from "../../core/commands/target.ts";
 import { HoldfastError, type Lease, type RunOptions } from "../../core/index.ts";
-import { PATIENCE, type WithPatience } from "../../core/lease/options.ts";
+import { RETRY_WINDOW, type WithRetryWindow } from "../../core/lease/options.ts";
 import type { BeginAsk, BeginReply, TaskCommands } from "../commands/task-commands.ts";
 import type { TaskContext } from "../context.ts";
 import type { StartedAttempt } from "./attempt.ts";
-import { beginWait, patienceFor } from "./patience.ts";
 import type { Plan } from "./plan.ts";
 import { finishCommand, WITHDRAWN, withdraw } from "./record.ts";
+import { retryWindowFor, startRetryWindow } from "./retry-window.ts";
 
 /** Why a task cannot start. */
-export type Refusal = Exclude<BeginReply, { state: "began" }>;
+export type StartRejection = Exclude<BeginReply, { state: "began" }>;
 
 export type Began = StartedAttempt & { readonly state: "began"; readonly previousAt: number | null };
 
@@ -19,11 +19,11 @@ export interface StartRequests {
    * Checks the task before acquiring the lock. Otherwise, a duplicate could acquire the lock with nothing to do and
    * displace another occurrence.
    */
-  askOnArrival(): Promise<Refusal>;
+  precheck(): Promise<StartRejection>;
   /** Checks the task while another client holds the lock. `isHeldForTask` means it's held for this exact task. */
-  askWhyBusy(isHeldForTask: boolean, isFinal: boolean): Promise<Refusal>;
+  getBusyReason(isHeldForTask: boolean, isFinal: boolean): Promise<StartRejection>;
   /** Options for a request sent now, while the call can still wait. */
-  whileWaiting(): RunOptions;
+  retryOptions(): RunOptions;
   /** The fields of a request sent under a lease, except those identifying the attempt. */
   describe(isFinal: boolean): Omit<BeginAsk, "fence" | "round">;
   /** Starts an attempt under this lease, or returns why it can't. `send` overrides the `begin` command. */
@@ -32,43 +32,43 @@ export interface StartRequests {
     round: number,
     isFinal: boolean,
     send?: TaskCommands["begin"],
-  ): Promise<Began | Refusal>;
+  ): Promise<Began | StartRejection>;
 }
 
 export function createStartRequests(context: TaskContext, plan: Plan): StartRequests {
   const { clock, commands, host } = context;
-  const { ask, waits, signal } = plan;
-  const request = { ...ask, host, id: randomToken(clock), held: false };
-  const whileWaiting = beginWait(clock, plan);
+  const { params, waits, signal } = plan;
+  const request = { ...params, host, id: randomToken(clock), held: false };
+  const retryOptions = startRetryWindow(clock, plan);
   const endsIf = (isFinal: boolean) => ({ running: isFinal || !waits.running, busy: isFinal || !waits.busy });
   const describe = (isFinal: boolean) => ({ ...request, ends: endsIf(isFinal) });
 
-  async function askWithoutLease(
+  async function sendWithoutLease(
     more: Pick<BeginAsk, "held" | "ends" | "lockAtLeastForMs">,
-  ): Promise<Refusal> {
+  ): Promise<StartRejection> {
     const reply = await commands.begin(
       { ...request, fence: 0, round: 1, ...more },
-      { ...whileWaiting(), signal },
+      { ...retryOptions(), signal },
     );
     if (reply.state === "began") throw unknownStateError();
     return reply;
   }
 
   return {
-    whileWaiting,
+    retryOptions,
     describe,
-    askOnArrival: () =>
-      askWithoutLease({
+    precheck: () =>
+      sendWithoutLease({
         held: false,
         ends: { running: false, busy: false },
         // A queued call would simply wait out the minimum interval between starts, so enforce it on arrival too.
-        lockAtLeastForMs: waits.busy ? ask.lockAtLeastForMs : 0,
+        lockAtLeastForMs: waits.busy ? params.lockAtLeastForMs : 0,
       }),
-    askWhyBusy: (held, isFinal) => askWithoutLease({ held, ends: endsIf(isFinal), lockAtLeastForMs: 0 }),
+    getBusyReason: (held, isFinal) => sendWithoutLease({ held, ends: endsIf(isFinal), lockAtLeastForMs: 0 }),
     async begin(lease, round, isFinal, send = (...sent) => commands.begin(...sent)) {
       const finish = finishCommand(context, plan, lease.fence, round);
       try {
-        const options = { ...patienceFor(plan, lease.remainingMs()), signal: lease.signal };
+        const options = { ...retryWindowFor(plan, lease.remainingMs()), signal: lease.signal };
         const reply = await send({ ...describe(isFinal), fence: lease.fence, round }, options);
         if (reply.state !== "began") return reply;
         signal?.throwIfAborted();
@@ -89,15 +89,15 @@ export function createStartRequests(context: TaskContext, plan: Plan): StartRequ
 /**
  * Returns the options for acquiring a task's lock.
  *
- * @param patience - How long a request that doesn't queue keeps retrying during an outage.
+ * @param retryWindow - How long a request that doesn't queue keeps retrying during an outage.
  */
-export function leaseOptions({ ask, ttlMs, signal }: Plan, patience: RunOptions = {}): WithPatience {
+export function leaseOptions({ params, ttlMs, signal }: Plan, retryWindow: RunOptions = {}): WithRetryWindow {
   return {
-    [PATIENCE]: patience,
+    [RETRY_WINDOW]: retryWindow,
     ttlMs,
-    renew: { maxHoldMs: ask.lockAtMostForMs },
+    renew: { maxHoldMs: params.lockAtMostForMs },
     ...(signal && { signal }),
-    ...("job" in ask.task && { metadata: { occurrence: ask.task.occurrence } }),
+    ...("job" in params.task && { metadata: { occurrence: params.task.occurrence } }),
   };
 }
 

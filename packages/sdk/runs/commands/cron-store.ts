@@ -7,7 +7,7 @@ export interface CronStore extends Store {
   cronCommands(store: Store, namespace: string, locks: InspectsLocks | undefined): CronStoreCommands;
 }
 
-export interface StoreBeginAsk extends BeginAsk {
+export interface StoreBeginRequest extends BeginAsk {
   /**
    * Minimum time a job stays listed after this run. The caller derives it from the schedule, so a Worker that only
    * handles locks doesn't need the schedule parser. Not set for `once` keys.
@@ -17,8 +17,8 @@ export interface StoreBeginAsk extends BeginAsk {
 
 /** A `CronStore` must implement every command. */
 export interface CronStoreCommands extends Required<Omit<CronCommands, "reopen">> {
-  begin(ask: StoreBeginAsk, options: RunOptions): Promise<BeginReply>;
-  reopen(ask: Task & { readonly force: boolean }, options: RunOptions): Promise<Reopened>;
+  begin(request: StoreBeginRequest, options: RunOptions): Promise<BeginReply>;
+  reopen(request: Task & { readonly force: boolean }, options: RunOptions): Promise<Reopened>;
 }
 
 export function isCronStore(store: Store): store is CronStore {

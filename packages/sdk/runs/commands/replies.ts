@@ -1,4 +1,4 @@
-import { decodeWhole, garbage, list, text } from "../../core/commands/replies.ts";
+import { decodeInteger, list, malformedReplyError, text } from "../../core/commands/replies.ts";
 import { writtenByNewerVersion } from "../../core/commands/script-caller.ts";
 import type { HoldfastError, Json, Reply } from "../../core/index.ts";
 import type {
@@ -15,43 +15,43 @@ import type {
 
 export function decodeBegin(reply: Reply): BeginReply {
   const [state, at, a, b, c, d, e] = list(reply);
-  const now = whole(at);
+  const now = integer(at);
   switch (state) {
     case "began":
       return {
         state,
         now,
-        attempt: whole(a),
-        previousAt: maybeWhole(b),
+        attempt: integer(a),
+        previousAt: maybeInteger(b),
         ...(d === 1 && { interrupted: true }),
       };
     case "succeeded": {
-      const remembered = whole(c) === 1;
+      const remembered = integer(c) === 1;
       return {
         state,
         now,
-        attempt: whole(a),
-        endedAt: whole(b),
+        attempt: integer(a),
+        endedAt: integer(b),
         result: maybeText(d),
         ...(e && { resultTypes: text(e) }),
         remembered,
       };
     }
     case "running":
-      return { state, now, endsAt: whole(a) };
+      return { state, now, endsAt: integer(a) };
     case "soon":
-      return { state: "too-soon", now, retryAfterMs: Math.max(whole(a) - now, 0) };
+      return { state: "too-soon", now, retryAfterMs: Math.max(integer(a) - now, 0) };
     case "exhausted":
-      return { state, now, attempts: whole(a), error: maybeText(b) };
+      return { state, now, attempts: integer(a), error: maybeText(b) };
     case "busy":
-      return { state, now, ...(a && { retryAfterMs: Math.max(whole(a) - now, 0) }) };
+      return { state, now, ...(a && { retryAfterMs: Math.max(integer(a) - now, 0) }) };
     case "stale":
     case "mismatch":
       return { state, now };
     case "newer":
-      throw newerFormat();
+      throw newerFormatError();
     default:
-      throw garbage();
+      throw malformedReplyError();
   }
 }
 
@@ -63,28 +63,28 @@ export function isUnlisted(reply: Reply): boolean {
 
 export function decodeFinish(reply: Reply): FinishReply {
   const [state, now] = list(reply);
-  if (state === "newer") throw newerFormat();
-  if (state !== "recorded" && state !== "stale") throw garbage();
-  return { state, now: whole(now) };
+  if (state === "newer") throw newerFormatError();
+  if (state !== "recorded" && state !== "stale") throw malformedReplyError();
+  return { state, now: integer(now) };
 }
 
 export function decodeRemoveJob(reply: Reply): boolean {
   const [state] = list(reply);
   if (state === "removed" || state === "unknown") return state === "removed";
-  throw state === "newer" ? newerFormat() : garbage();
+  throw state === "newer" ? newerFormatError() : malformedReplyError();
 }
 
 export function decodeReopen(reply: Reply): Reopened {
   const [state] = list(reply);
   if (state === "reopened" || state === "succeeded" || state === "running" || state === "unknown")
     return state;
-  throw state === "newer" ? newerFormat() : garbage();
+  throw state === "newer" ? newerFormatError() : malformedReplyError();
 }
 
 export function decodeForget(reply: Reply): boolean {
   const [state] = list(reply);
   if (state === "forgotten" || state === "running" || state === "other") return state === "forgotten";
-  throw state === "newer" ? newerFormat() : garbage();
+  throw state === "newer" ? newerFormatError() : malformedReplyError();
 }
 
 const TASK_STATES = ["running", "succeeded", "failed", "abandoned", "idle"] as const;
@@ -104,35 +104,48 @@ export function decodeLook(
   count: number,
 ): { now: number; found: readonly (FoundTask | null)[] } {
   const [at, ...rows] = list(reply);
-  const now = whole(at);
-  if (rows.length !== count) throw garbage();
+  const now = integer(at);
+  if (rows.length !== count) throw malformedReplyError();
   return { now, found: rows.map((row) => decodeTask(list(row), now)) };
 }
 
 function decodeTask(fields: readonly Reply[], now: number): FoundTask | null {
   if (fields.length === 0) return null;
-  const [state, attempt, started, ended, lasts, kept, fault, result, fence, round, lock, ...more] = fields;
+  const [
+    state,
+    attempt,
+    started,
+    ended,
+    deadline,
+    rememberedFlag,
+    errorText,
+    result,
+    fence,
+    round,
+    lock,
+    ...more
+  ] = fields;
   const [types, fingerprint, shared, expiry] = more;
   const known = TASK_STATES.find((one) => one === state) ?? "unknown";
-  const dead = known === "running" && now >= whole(lasts);
+  const isOverdue = known === "running" && now >= integer(deadline);
   return {
     runId: `${fence}.${round}`,
-    fence: maybeWhole(fence) ?? 0,
+    fence: maybeInteger(fence) ?? 0,
     lock: lock === "task" ? lock : "job",
     once: {
-      fence: maybeWhole(fence) ?? 0,
+      fence: maybeInteger(fence) ?? 0,
       ...(types && { resultTypes: text(types) }),
-      ...(shared && { shared: { attempt: whole(shared), fingerprint: text(fingerprint) } }),
-      ...(expiry && { keptUntil: whole(expiry) }),
+      ...(shared && { shared: { attempt: integer(shared), fingerprint: text(fingerprint) } }),
+      ...(expiry && { keptUntil: integer(expiry) }),
     },
     record: {
-      state: dead ? "abandoned" : known,
-      attempt: maybeWhole(attempt) ?? 0,
-      startedAt: maybeWhole(started),
-      endedAt: known === "running" ? null : maybeWhole(ended),
+      state: isOverdue ? "abandoned" : known,
+      attempt: maybeInteger(attempt) ?? 0,
+      startedAt: maybeInteger(started),
+      endedAt: known === "running" ? null : maybeInteger(ended),
       result: maybeText(result),
-      remembered: kept === "1",
-      error: maybeText(fault),
+      remembered: rememberedFlag === "1",
+      error: maybeText(errorText),
     },
   };
 }
@@ -142,14 +155,14 @@ export type FoundJob = JobHistory & { readonly job: string; readonly unknown: bo
 
 export function decodeHistories(reply: Reply, jobs: readonly string[]): FoundJob[] {
   const [at, ...rows] = list(reply);
-  const now = whole(at);
-  if (rows.length !== jobs.length) throw garbage();
+  const now = integer(at);
+  if (rows.length !== jobs.length) throw malformedReplyError();
   return jobs.map((job, i) => {
-    const [cron, zone, success, since, keptUntil, failure, fault, missedAfter, until, ...pairs] = list(
+    const [cron, zone, success, since, keptUntil, failure, errorText, missedAfter, until, ...pairs] = list(
       rows[i],
     );
     const unknown = cron === "newer" && zone === undefined;
-    const isScheduled = !unknown && now < (maybeWhole(keptUntil) ?? Number.POSITIVE_INFINITY);
+    const isScheduled = !unknown && now < (maybeInteger(keptUntil) ?? Number.POSITIVE_INFINITY);
     const runs: RunRecord[] = [];
     for (let at = 0; at + 1 < pairs.length; at += 2) {
       const run = decodeRun(job, text(pairs[at]), text(pairs[at + 1]));
@@ -161,12 +174,12 @@ export function decodeHistories(reply: Reply, jobs: readonly string[]): FoundJob
       unknown,
       schedule: isScheduled ? maybeText(cron) : null,
       timeZone: isScheduled ? maybeText(zone) : null,
-      scheduledSince: isScheduled ? maybeWhole(since) : null,
-      missedAfterMs: (isScheduled && maybeWhole(missedAfter)) || null,
-      lastSucceededAt: maybeWhole(success),
-      succeededUntil: maybeWhole(until),
-      lastFailedAt: maybeWhole(failure),
-      lastError: maybeText(fault),
+      scheduledSince: isScheduled ? maybeInteger(since) : null,
+      missedAfterMs: (isScheduled && maybeInteger(missedAfter)) || null,
+      lastSucceededAt: maybeInteger(success),
+      succeededUntil: maybeInteger(until),
+      lastFailedAt: maybeInteger(failure),
+      lastError: maybeText(errorText),
       runs,
     };
   });
@@ -193,13 +206,13 @@ function decodeRun(job: string, id: string, line: string): RunRecord | undefined
   return {
     id,
     job,
-    scheduledAt: scheduled === "-" ? null : whole(scheduled),
+    scheduledAt: scheduled === "-" ? null : integer(scheduled),
     state: state as RunRecord["state"],
     ...(reason && { why: reason }),
-    attempt: whole(attempt),
-    fence: whole(fence),
-    startedAt: whole(started),
-    endedAt: whole(ended) || null,
+    attempt: integer(attempt),
+    fence: integer(fence),
+    startedAt: integer(started),
+    endedAt: integer(ended) || null,
     ...details,
   };
 }
@@ -223,15 +236,15 @@ function maybeText(value: Reply | undefined): string | null {
 }
 
 /** Decodes an integer, including the string form that hashes store. */
-function whole(value: Reply | undefined): number {
-  return decodeWhole(typeof value === "string" && value !== "" ? Number(value) : value);
+function integer(value: Reply | undefined): number {
+  return decodeInteger(typeof value === "string" && value !== "" ? Number(value) : value);
 }
 
-function maybeWhole(value: Reply | undefined): number | null {
-  return value === null || value === "" || value === undefined ? null : whole(value);
+function maybeInteger(value: Reply | undefined): number | null {
+  return value === null || value === "" || value === undefined ? null : integer(value);
 }
 
 /** The error for a record in a newer format. Such records are never modified. */
-export function newerFormat(): HoldfastError {
+export function newerFormatError(): HoldfastError {
   return writtenByNewerVersion("this");
 }

@@ -208,33 +208,36 @@ export interface ForgetAsk {
 /** Commands that manage job and task state. */
 export interface CronCommands {
   /** Starts an attempt, or reports why it can't start. */
-  begin(ask: BeginAsk, options: RunOptions): Promise<BeginReply>;
+  begin(request: BeginAsk, options: RunOptions): Promise<BeginReply>;
   /** Records an attempt's outcome. */
-  finish(ask: FinishAsk, options: RunOptions): Promise<FinishReply>;
+  finish(request: FinishAsk, options: RunOptions): Promise<FinishReply>;
   /**
    * Returns each task's record, or `null` for unknown tasks. All tasks must belong to one job. With `details`, records
    * for `once` keys include their expiration time.
    */
   look(
-    ask: { readonly tasks: readonly Task[]; readonly results: boolean; readonly details?: boolean },
+    request: { readonly tasks: readonly Task[]; readonly results: boolean; readonly details?: boolean },
     options: RunOptions,
   ): Promise<{ readonly now: number; readonly records: readonly (TaskRecord | null)[] }>;
   /** Returns a job's latest runs. */
-  history(ask: { readonly job: string; readonly limit: number }, options: RunOptions): Promise<JobHistory>;
+  history(
+    request: { readonly job: string; readonly limit: number },
+    options: RunOptions,
+  ): Promise<JobHistory>;
   /** Returns the known jobs with their latest runs. */
   jobs(
-    ask: { readonly prefix: string; readonly cursor: string; readonly limit: number },
+    request: { readonly prefix: string; readonly cursor: string; readonly limit: number },
     options: RunOptions,
   ): Promise<JobPage>;
   /** Lets the next delivery rerun a failed or abandoned occurrence or, with `force`, a successful one. */
   reopen?(
-    ask: { readonly job: string; readonly occurrence: string; readonly force: boolean },
+    request: { readonly job: string; readonly occurrence: string; readonly force: boolean },
     options: RunOptions,
   ): Promise<Reopened>;
   /** Deletes a job's schedule and history, but keeps its occurrence records. Returns false for an unknown job. */
-  removeJob?(ask: { readonly job: string }, options: RunOptions): Promise<boolean>;
+  removeJob?(request: { readonly job: string }, options: RunOptions): Promise<boolean>;
   /** Clears a `once` key's result, attempts, and fingerprint. Returns false if they weren't cleared. */
-  forget?(ask: ForgetAsk, options: RunOptions): Promise<boolean>;
+  forget?(request: ForgetAsk, options: RunOptions): Promise<boolean>;
   /** Subscribes to the channel where `finish` announces that a `once` attempt ended. If omitted, callers poll. */
   readonly subscribe?: Subscribe | undefined;
 }

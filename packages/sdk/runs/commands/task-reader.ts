@@ -34,17 +34,17 @@ export type ReadTasks = (
 export function createBatcher(store: Store, namespace: string) {
   const slotOf = createSlotLookup(store, namespace);
 
-  /** Sends requests of up to `most` rows each, grouped by the slot of each row's lock. */
-  return async function inScripts<Row, T>(
+  /** Sends requests of up to `batchSize` rows each, grouped by the slot of each row's lock. */
+  return async function inBatches<Row, T>(
     rows: readonly Row[],
-    most: number,
+    batchSize: number,
     lockNameFor: (row: Row) => string,
-    request: (part: readonly Row[]) => Promise<readonly T[]>,
+    request: (batch: readonly Row[]) => Promise<readonly T[]>,
   ): Promise<T[]> {
-    const parts = inParts(rows, most).map((part) =>
-      perSlot(store, part, (row) => slotOf(lockNameFor(row)), request),
+    const batches = chunk(rows, batchSize).map((batch) =>
+      perSlot(store, batch, (row) => slotOf(lockNameFor(row)), request),
     );
-    return (await Promise.all(parts)).flat();
+    return (await Promise.all(batches)).flat();
   };
 }
 
@@ -53,18 +53,18 @@ export function createTaskReader(
   namespace: string,
   locks: InspectsLocks | undefined,
 ): ReadTasks {
-  const inScripts = createBatcher(store, namespace);
+  const inBatches = createBatcher(store, namespace);
 
-  async function look(
+  async function read(
     tasks: readonly Task[],
     args: readonly number[],
     options: RunOptions,
   ): Promise<FoundTasks> {
     let now = 0;
     const jobLockFor = (task: Task) => chooseLockName(task, "job");
-    const found = await inScripts(tasks, TASKS_PER_SCRIPT, jobLockFor, async (part) => {
-      const keys = part.map((task) => taskKeys(namespace, task)[0] ?? "");
-      const reply = decodeLook(await sendScript(store, lookScript, keys, args, options), part.length);
+    const found = await inBatches(tasks, TASKS_PER_SCRIPT, jobLockFor, async (batch) => {
+      const keys = batch.map((task) => taskKeys(namespace, task)[0] ?? "");
+      const reply = decodeLook(await sendScript(store, lookScript, keys, args, options), batch.length);
       now = reply.now;
       return reply.found;
     });
@@ -78,11 +78,11 @@ export function createTaskReader(
     withExpiry = false,
   ): Promise<FoundTasks> {
     const args = [Number(results), Number(withExpiry)];
-    const first = await look(tasks, args, options);
+    const first = await read(tasks, args, options);
     const ended = await endedRuns(store, namespace, locks, tasks, first, options);
     if (ended.length === 0) return first;
     // Read again: a run that released its lock normally has recorded its outcome by now.
-    const { now, found } = await look(tasks, args, options);
+    const { now, found } = await read(tasks, args, options);
     const hasEnded = (run: FoundTask, i: number) => {
       const before = first.found[i];
       return run.record.state === "running" && before && before.runId === run.runId && ended.includes(before);
@@ -95,12 +95,12 @@ function asAbandoned(run: FoundTask): FoundTask {
   return { ...run, record: { ...run.record, state: "abandoned" } };
 }
 
-export function inParts<T>(all: readonly T[], size: number): readonly T[][] {
+export function chunk<T>(all: readonly T[], size: number): readonly T[][] {
   return Array.from({ length: Math.ceil(all.length / size) }, (_, i) => all.slice(i * size, (i + 1) * size));
 }
 
 /** The database retains a lock for longer than this after it was last held. */
-const REMEMBERED_MS = 60_000;
+const LOCK_RETENTION_MS = 60_000;
 
 /** Tasks in request order. */
 interface FoundTasks {
@@ -145,7 +145,7 @@ async function endedRuns(
   if (running.length === 0) return [];
   const hasEnded = (run: FoundTask, lock: LockState | undefined) => {
     if ((lock?.kind ?? "unused") === "unused")
-      return lock !== undefined && now - (run.record.startedAt ?? now) > REMEMBERED_MS;
+      return lock !== undefined && now - (run.record.startedAt ?? now) > LOCK_RETENTION_MS;
     return lock?.holders.every(({ fence }) => fence !== run.fence);
   };
   const names = [...new Set(running.map(({ name }) => name))];

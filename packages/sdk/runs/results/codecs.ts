@@ -11,15 +11,15 @@ export interface Codec {
 }
 
 /** Codecs, keyed by the type name stored with their values. The first match wins. */
-export type Notation = Readonly<Record<string, Codec>>;
+export type Codecs = Readonly<Record<string, Codec>>;
 
 const size = (collection: { size: number }) => collection.size;
 const byteLength = (bytes: Bytes) => bytes.byteLength;
 
 /**
- * The notation that legacy builds can also read. Bytes are stored as number arrays, at up to four characters per byte.
+ * The codecs that legacy builds can also read. Bytes are stored as number arrays, at up to four characters per byte.
  */
-export const FIRST_NOTATION: Notation = {
+export const LEGACY_CODECS: Codecs = {
   undefined: { matches: (value) => value === undefined, encode: () => undefined, decode: () => undefined },
   number: {
     matches: (value) => typeof value === "number" && !Number.isFinite(value),
@@ -60,7 +60,7 @@ export const FIRST_NOTATION: Notation = {
 };
 
 /** A buffered response, which decodes to a `Response`. */
-export class ReadResponse {
+export class BufferedResponse {
   readonly init: ResponseInit;
   readonly body: Uint8Array<ArrayBuffer> | null;
 
@@ -86,24 +86,24 @@ const VIEWS = [
   "DataView",
 ];
 
-/** The full notation, which adds responses and base64 encoding for all binary types. */
-export const WHOLE_NOTATION: Notation = /* @__PURE__ */ wholeNotation();
+/** The full set of codecs, which adds responses and base64 encoding for all binary types. */
+export const FULL_CODECS: Codecs = /* @__PURE__ */ fullCodecs();
 
-function wholeNotation(): Notation {
+function fullCodecs(): Codecs {
   const views = VIEWS.map((name) => {
     const view = (bytes: Uint8Array) => new (Reflect.get(globalThis, name))(bytes.buffer);
     return [`base64 ${name}`, inBase64(isOfClass(name), view)];
   });
   return {
     Response: {
-      matches: (value) => value instanceof ReadResponse,
-      encode: ({ init, body }: ReadResponse) => ({ ...init, body }),
-      decode: ({ body, ...init }: ResponseInit & Pick<ReadResponse, "body">) => new Response(body, init),
+      matches: (value) => value instanceof BufferedResponse,
+      encode: ({ init, body }: BufferedResponse) => ({ ...init, body }),
+      decode: ({ body, ...init }: ResponseInit & Pick<BufferedResponse, "body">) => new Response(body, init),
     } satisfies Codec,
     "base64 ArrayBuffer": inBase64(isOfClass("ArrayBuffer"), (bytes) => bytes.buffer),
     "base64 Buffer": inBase64(isBuffer, toBuffer),
     ...Object.fromEntries(views),
-    ...FIRST_NOTATION,
+    ...LEGACY_CODECS,
   };
 }
 

@@ -6,10 +6,14 @@ type Bytes = Uint8Array<ArrayBuffer>;
 type Stream = ReadableStream<Bytes>;
 
 /** The buffered body or, if it's too long, a stream of the entire body. */
-type Taken = { readonly whole: Bytes } | { readonly longer: Stream };
+type ReadResult = { readonly whole: Bytes } | { readonly longer: Stream };
 
 /** @throws The abort reason of `signal`. Aborting also cancels the body. */
-export async function readUpTo(body: Stream | null, maxBytes: number, signal?: AbortSignal): Promise<Taken> {
+export async function readUpTo(
+  body: Stream | null,
+  maxBytes: number,
+  signal?: AbortSignal,
+): Promise<ReadResult> {
   if (!body) return { whole: new Uint8Array() };
   signal?.throwIfAborted();
   const reader = body.getReader();
@@ -47,7 +51,7 @@ function resumed(chunks: readonly Bytes[], body: Stream): Stream {
 }
 
 /** Headers specific to one transfer. A replay sets its own. */
-const OF_ONE_TRANSFER = [
+const TRANSFER_HEADERS = [
   "connection",
   "content-length",
   "keep-alive",
@@ -63,7 +67,7 @@ const COOKIE_HEADER = /(^|-)cookie2?$/;
 /** Returns the headers to replay. Cookies are excluded because they belong to the first caller. */
 export function headersToStore({ headers, url }: Pick<Response, "headers" | "url">): [string, string][] {
   // A response with a URL came from `fetch`, which already decompressed the body.
-  const notStored = url === "" ? OF_ONE_TRANSFER : [...OF_ONE_TRANSFER, "content-encoding"];
+  const notStored = url === "" ? TRANSFER_HEADERS : [...TRANSFER_HEADERS, "content-encoding"];
   const all = [...headers];
   const cookies = all.flatMap(([name, value]) =>
     COOKIE_HEADER.test(name) ? (/^[^;=]+=[^;]*/.exec(value) ?? []) : [],

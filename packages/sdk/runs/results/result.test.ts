@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { FIRST_NOTATION, WHOLE_NOTATION } from "./codecs.ts";
+import { FULL_CODECS, LEGACY_CODECS } from "./codecs.ts";
 import { encodeResult } from "./result.ts";
 
 it("stops reading a result once it is too long to store", () => {
@@ -30,7 +30,7 @@ it.each<[string, (read: () => void) => unknown]>([
   expect(reads).toBeLessThan(100);
 });
 
-it.each([FIRST_NOTATION, WHOLE_NOTATION])(
+it.each([LEGACY_CODECS, FULL_CODECS])(
   "refuses too many bytes by their number, without reading them",
   (notation) => {
     const bytes = new Uint8Array(200_000_000);

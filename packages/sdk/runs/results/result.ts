@@ -1,5 +1,5 @@
 import { HoldfastError } from "../../core/index.ts";
-import { FIRST_NOTATION, type Notation, WHOLE_NOTATION } from "./codecs.ts";
+import { type Codecs, FULL_CODECS, LEGACY_CODECS } from "./codecs.ts";
 
 // Results are stored as JSON. Values that JSON would change, such as a Date or BigInt, are listed separately by path
 // and type, so legacy builds that ignore the list can still read plain JSON.
@@ -17,9 +17,9 @@ export interface StoredResult {
 type Path = readonly (string | number)[];
 
 /** Never throws, because the work is done regardless of what it returned. */
-export function encodeResult(result: unknown, maxLength: number, notation = FIRST_NOTATION): StoredResult {
+export function encodeResult(result: unknown, maxLength: number, codecsByType = LEGACY_CODECS): StoredResult {
   if (result === undefined) return { json: null };
-  const codecs = Object.entries(notation);
+  const codecs = Object.entries(codecsByType);
   const walk: Walk = {
     codecs,
     path: [],
@@ -33,7 +33,7 @@ export function encodeResult(result: unknown, maxLength: number, notation = FIRS
   try {
     json = JSON.stringify(toJsonValue(result, walk));
   } catch (error) {
-    return refusalFor(error);
+    return unstorableResult(error);
   }
   if (json === undefined) return { json: null, refusal: "it is not serializable" };
   if (json.length > maxLength)
@@ -41,7 +41,7 @@ export function encodeResult(result: unknown, maxLength: number, notation = FIRS
   return { json, types: walk.typed.length > 0 ? `[${walk.typed.join()}]` : undefined };
 }
 
-export function refusalFor(error: unknown): StoredResult {
+export function unstorableResult(error: unknown): StoredResult {
   return { json: null, refusal: error instanceof Error ? error.message : "it cannot be read" };
 }
 
@@ -52,7 +52,7 @@ const MAX_TYPES_LENGTH = 1_000_000;
  * delay lease renewal.
  */
 interface Walk {
-  readonly codecs: readonly [string, Notation[string]][];
+  readonly codecs: readonly [string, Codecs[string]][];
   readonly path: Path[number][];
   /** Paths and their types as JSON, innermost first, which is the order they're restored in. */
   readonly typed: string[];
@@ -78,9 +78,9 @@ function toJsonValue(value: unknown, walk: Walk): unknown {
 function encodeByType(value: unknown, walk: Walk): unknown {
   const [type, codec] = walk.codecs.find(([, { matches }]) => matches(value)) ?? [];
   if (type !== undefined && codec) {
-    checkRoom(walk, codec.minLength?.(value as never) ?? 0);
+    checkLength(walk, codec.minLength?.(value as never) ?? 0);
     const encoded = value === undefined ? undefined : toJsonValue(codec.encode(value as never), walk);
-    noteType(walk, type);
+    recordType(walk, type);
     return encoded;
   }
   if (typeof value !== "object" || value === null) return value;
@@ -91,7 +91,7 @@ function encodeByType(value: unknown, walk: Walk): unknown {
   const { toJSON } = value as { toJSON?: unknown };
   const data: unknown = typeof toJSON === "function" ? toJSON.call(value) : value;
   if (data !== value) return toJsonValue(data, walk);
-  if (hidesItsContent(value)) throw new Error(`it contains a ${className(value)}`);
+  if (isOpaque(value)) throw new Error(`it contains a ${className(value)}`);
   count(walk, 2);
   return Object.fromEntries(
     Object.keys(value).map((key) => [key, encodePart(key, Reflect.get(value, key), walk)]),
@@ -109,15 +109,15 @@ function encodePart(key: string | number, part: unknown, walk: Walk): unknown {
 }
 
 function count(walk: Walk, characters: number): void {
-  checkRoom(walk, characters);
+  checkLength(walk, characters);
   walk.length += characters;
 }
 
-function checkRoom({ length, maxLength }: Walk, characters: number): void {
+function checkLength({ length, maxLength }: Walk, characters: number): void {
   if (length + characters > maxLength) throw new Error(`its JSON exceeds ${maxLength} characters`);
 }
 
-function noteType(walk: Walk, type: string): void {
+function recordType(walk: Walk, type: string): void {
   const entry = JSON.stringify([walk.path, type]);
   walk.typed.push(entry);
   walk.typesLength += entry.length + 1;
@@ -129,7 +129,7 @@ function isPlainValue(value: unknown): boolean {
 }
 
 /** Whether an object has content outside its fields, like a Response or Error. */
-function hidesItsContent(value: object): boolean {
+function isOpaque(value: object): boolean {
   const prototype = Object.getPrototypeOf(value);
   if (prototype === null || Object.getPrototypeOf(prototype) === null) return false;
   // Built-in classes have this tag. Instances of user classes are stored as their fields.
@@ -164,7 +164,7 @@ function restore(root: object, path: Path, type: string): void {
   const parent: object = path.slice(0, -1).reduce(own, root);
   const key = path.at(-1) ?? "";
   // Leave types from newer versions as plain JSON.
-  if (!Object.hasOwn(WHOLE_NOTATION, type)) return;
-  const value = WHOLE_NOTATION[type]?.decode(own(parent, key) as never);
+  if (!Object.hasOwn(FULL_CODECS, type)) return;
+  const value = FULL_CODECS[type]?.decode(own(parent, key) as never);
   Object.defineProperty(parent, key, { value, enumerable: true, writable: true, configurable: true });
 }

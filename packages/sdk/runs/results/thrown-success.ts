@@ -84,7 +84,7 @@ function isRedirect(status: unknown): status is number {
   return typeof status === "number" && status >= 300 && status <= 308;
 }
 
-export function answerOf({ status, location }: StoredThrow): ThrownAnswer {
+export function toThrownAnswer({ status, location }: StoredThrow): ThrownAnswer {
   return { status, ...(location !== undefined && { location }) };
 }
 

@@ -1,6 +1,6 @@
 import { HoldfastError, invalid } from "../../core/errors.ts";
 import { containsSecret, isNetworkError } from "../../core/store/fetch-failure.ts";
-import { explained, platformWords } from "../../core/store/redact.ts";
+import { safeErrorMessage, withExplanation } from "../../core/store/redact.ts";
 import type { TryFailure } from "../../core/store/retry.ts";
 import { overloadError } from "./overload.ts";
 import type { HoldfastBinding, Storage } from "./platform.ts";
@@ -32,7 +32,10 @@ export function checkBinding(binding: HoldfastBinding | undefined): asserts bind
 /** The error for a non-Holdfast response. A development server sends 503 if it can't find the Worker. */
 export function wrongAnswer(status: number, text: string, body: string): HoldfastError {
   if (status !== 503) return wrongClass(`it returned HTTP ${status}`);
-  const answered = explained("durableObjectStore's binding returned 503", platformWords(text, [body]));
+  const answered = withExplanation(
+    "durableObjectStore's binding returned 503",
+    safeErrorMessage(text, [body]),
+  );
   return invalid(
     `${answered}. If it has a script_name, that Worker is probably not running. Start it with wrangler dev.`,
   );
@@ -73,7 +76,7 @@ export function isQuotaFailure(error: unknown): boolean {
 export function explain(error: unknown, body: string): string {
   const message = String(Object(error).message ?? error);
   return containsSecret(error, { token: "", body })
-    ? platformWords(message, [body])
+    ? safeErrorMessage(message, [body])
     : message.replace(/\.$/, "");
 }
 

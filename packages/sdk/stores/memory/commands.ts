@@ -1,4 +1,4 @@
-import { noLock } from "../../core/commands/lock-scripts.ts";
+import { ignoreUnreadable } from "../../core/commands/lock-scripts.ts";
 import type { Claim, Target } from "../../core/commands/target.ts";
 import { buildKeys } from "../../core/names.ts";
 import { isTaskLock } from "../../runs/commands/keys.ts";
@@ -96,7 +96,7 @@ function inspectIfLock(step: Step, name: string, limit: number) {
   try {
     return inspect(step, name, limit);
   } catch (error) {
-    return noLock(error);
+    return ignoreUnreadable(error);
   }
 }
 

@@ -17,7 +17,7 @@ import {
   wrongClient,
 } from "../../core/store/index.ts";
 import { notConfigured } from "../../core/store/not-configured.ts";
-import { explained, withoutToken } from "../../core/store/redact.ts";
+import { withExplanation, withoutToken } from "../../core/store/redact.ts";
 import { passOnSyncToken, type SyncingRequester, sendsSyncToken } from "./sync-token.ts";
 
 /** Timeout, retry, and replica acknowledgment options. The client's own retries count toward the timeout. */
@@ -138,7 +138,7 @@ function decodeError(thrown: unknown, sent: Sent): SendOutcome {
   const { name = "", message = "" } = (thrown ?? {}) as Partial<Error>;
   if (name === "UpstashError") return { error: message.split(", command was: ", 1)[0] ?? "" };
   if (name === "UpstashJSONParseError" || name === "SyntaxError")
-    return { ...NOT_THE_PROTOCOL, text: explained(NOT_THE_PROTOCOL.text, cloudflareError(message)) };
+    return { ...NOT_THE_PROTOCOL, text: withExplanation(NOT_THE_PROTOCOL.text, cloudflareError(message)) };
   return fetchFailure(thrown, sent);
 }
 

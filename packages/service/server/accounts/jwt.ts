@@ -1,4 +1,4 @@
-import { explained, platformWords } from "@holdfast/sdk/internal";
+import { safeErrorMessage, withExplanation } from "@holdfast/sdk/internal";
 import {
   createLocalJWKSet,
   createRemoteJWKSet,
@@ -86,7 +86,7 @@ function toProblem(error: unknown): Problem {
   if (error instanceof KeysUnavailable)
     return new Problem(
       "unavailable",
-      `${explained("Could not fetch the token issuer's public keys", error.message)}.`,
+      `${withExplanation("Could not fetch the token issuer's public keys", error.message)}.`,
       {
         headers: { "retry-after": "5" },
       },
@@ -126,8 +126,8 @@ function remoteKeys(url: URL): JWTVerifyGetKey {
       return await keys(header, token);
     } catch (error) {
       if (isAboutToken(error) || error instanceof KeysUnavailable) throw error;
-      const explanation = platformWords((error as Error).message, [url.href]);
-      throw new KeysUnavailable(explained("the request failed", explanation), { cause: error });
+      const explanation = safeErrorMessage((error as Error).message, [url.href]);
+      throw new KeysUnavailable(withExplanation("the request failed", explanation), { cause: error });
     }
   };
 }

@@ -1,5 +1,5 @@
 import { storeConnection } from "@holdfast/sdk/commands";
-import { noLock } from "@holdfast/sdk/internal";
+import { ignoreUnreadable } from "@holdfast/sdk/internal";
 import { MAX_HOLDERS, timeLimits } from "../instance/limits.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { batchedLockStore } from "../instance/tenant.ts";
@@ -30,7 +30,7 @@ export async function findExpired(
   const expired: NewEvent[] = [];
   await Promise.all(
     overdue.slice(0, MAX_DUE).map(async ([name, before]) => {
-      const ends = await currentEnds(context, name).catch(noLock);
+      const ends = await currentEnds(context, name).catch(ignoreUnreadable);
       // An unreadable lock's leases are unknown. Don't let it block the other locks.
       if (ends === undefined) return void holds.set(name, new Map());
       const after = new Map<string, Hold>();

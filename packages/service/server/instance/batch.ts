@@ -1,5 +1,5 @@
 import { type Store, systemClock } from "@holdfast/sdk";
-import { atMost } from "@holdfast/sdk/internal";
+import { raceTimeout } from "@holdfast/sdk/internal";
 import { createStore, type SendOutcome, scanBy, traitsOf } from "@holdfast/sdk/store";
 import type { Requester, UpstashRequest } from "@upstash/redis/cloudflare";
 import { type CommandReply, RedisClient } from "./client.ts";
@@ -48,7 +48,7 @@ export class Batch {
     let waiting: Waiting[] = [];
     let previous: Promise<unknown> = Promise.resolve();
     const flush = async () => {
-      await atMost(systemClock, MAX_WAIT_MS, previous, undefined);
+      await raceTimeout(systemClock, MAX_WAIT_MS, previous, undefined);
       await new Promise((resolve) => setTimeout(resolve, 0));
       const groups = groupBySize(waiting);
       waiting = [];

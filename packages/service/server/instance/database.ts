@@ -1,5 +1,5 @@
 import { systemClock } from "@holdfast/sdk";
-import { atMost, explained, findRefusalReason } from "@holdfast/sdk/internal";
+import { findRefusalReason, raceTimeout, withExplanation } from "@holdfast/sdk/internal";
 import { OPTION_NAMES } from "../options/options.ts";
 import { misconfigured, Problem } from "../problem.ts";
 
@@ -46,7 +46,7 @@ const TIMEOUT_MS = 3000;
  */
 export async function awaitReply<T>(asked: Promise<T>): Promise<T> {
   const reply = asked.then((value) => ({ value }));
-  const inTime = await atMost(systemClock, TIMEOUT_MS, reply, undefined).catch((error) => {
+  const inTime = await raceTimeout(systemClock, TIMEOUT_MS, reply, undefined).catch((error) => {
     throw databaseProblem(error);
   });
   if (inTime === undefined) throw new DatabaseUnavailable();
@@ -71,7 +71,7 @@ export class DatabaseUnavailable extends Problem {
   readonly explanation: string;
 
   constructor(explanation = "") {
-    super("unavailable", `${explained("The database is not responding", explanation)}.`);
+    super("unavailable", `${withExplanation("The database is not responding", explanation)}.`);
     this.explanation = explanation;
   }
 }

@@ -5,8 +5,8 @@ import {
   type FoundJob,
   failuresKey,
   findNewFailures,
-  isThere,
-  mayLackFailures,
+  jobExists,
+  mayHaveMissedFailures,
 } from "@holdfast/sdk/internal";
 import type { StuckBody } from "../../protocol/index.ts";
 import { awaitReply, readStored } from "../instance/database.ts";
@@ -67,7 +67,7 @@ export async function readJobs(
   const isFresh =
     stored !== undefined &&
     Date.now() - stored.readAt < maxAgeMs(stored.jobs.length) &&
-    !mayLackFailures(stored.failures, failures);
+    !mayHaveMissedFailures(stored.failures, failures);
   const all = isFresh
     ? await readChanged(context, stored, failures)
     : await readAll(context, scan, stored, failures);
@@ -127,7 +127,7 @@ async function readChanged(context: TenantContext, stored: AllJobs, failures: st
 async function readByName(context: TenantContext, names: readonly string[]): Promise<SeenJob[]> {
   const { db, service } = context;
   const { read } = createJobOverview(db.store, service.namespaceOf(context), findLocksOfRuns(context));
-  return (await read(names, RUNS, timeLimits())).filter(isThere).map(summarize);
+  return (await read(names, RUNS, timeLimits())).filter(jobExists).map(summarize);
 }
 
 function summarize(found: FoundJob): SeenJob {

@@ -1,5 +1,5 @@
 import { systemClock } from "@holdfast/sdk";
-import { atMost } from "@holdfast/sdk/internal";
+import { raceTimeout } from "@holdfast/sdk/internal";
 import { inBackground } from "../context.ts";
 import { attemptHash } from "../digest.ts";
 import type { ServiceContext } from "../instance/context.ts";
@@ -52,7 +52,7 @@ async function withNote(
 ): Promise<void> {
   const changing = attemptHash(attempt).then((hash) => change(toKey(tenantContext(c), hash)));
   inBackground(c)(changing);
-  await atMost(systemClock, ROUND_TRIP_MS, changing, undefined).catch(() => {});
+  await raceTimeout(systemClock, ROUND_TRIP_MS, changing, undefined).catch(() => {});
 }
 
 async function write(c: ServiceContext, key: string, px: number, tookOver?: boolean): Promise<void> {

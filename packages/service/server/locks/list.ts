@@ -1,6 +1,6 @@
 import type { Inspection } from "@holdfast/sdk";
 import { type ListedLock, storeConnection } from "@holdfast/sdk/commands";
-import { inspection, listNamedLocks, listNames, noLock, SHOWN } from "@holdfast/sdk/internal";
+import { ignoreUnreadable, inspection, listNamedLocks, listNames, SHOWN } from "@holdfast/sdk/internal";
 import type { LockPageBody, LockRow } from "../../protocol/index.ts";
 import { mayName } from "../accounts/rights.ts";
 import type { Handler } from "../instance/context.ts";
@@ -103,7 +103,7 @@ async function readInspections(context: TenantContext, names: readonly string[])
   const { commands } = storeConnection(batchedLockStore(context), context.service.namespaceOf(context), {});
   // One script per lock leaves enough time to find all departed waiters. The scripts share one request.
   const reading = names.map(async (name) => {
-    const reply = await commands.inspect(name, SHOWN, timeLimits()).catch(noLock);
+    const reply = await commands.inspect(name, SHOWN, timeLimits()).catch(ignoreUnreadable);
     return reply && reply.kind !== "unused" ? [inspection(name, reply, Date.now())] : [];
   });
   const found = (await Promise.all(reading)).flat();

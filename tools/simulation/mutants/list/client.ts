@@ -5,7 +5,7 @@ export const CLIENT: Mistakes = {
   "core/clock.ts": {
     "no-drift-allowance": {
       what: "A lease ignores that the local clock may run slower than the server's.",
-      find: "return driftFree(remainingMs) - ROUNDING_MS;",
+      find: "return minusDrift(remainingMs) - ROUNDING_MS;",
       replace: "return remainingMs - ROUNDING_MS;",
     },
     "monotonic-clock-only": {
@@ -32,7 +32,7 @@ export const CLIENT: Mistakes = {
     },
     "garbage-is-no": {
       what: 'An answer that is not the protocol\'s is taken for "nothing there".',
-      find: `return [{ retry: "network", , isOutage: false }];`,
+      find: `return [{ retry: "network", text: "the response wasn't a valid Redis REST reply", isOutage: false }];`,
       replace: "return [{ result: [0] }];",
       faults: ["garbage"],
     },
@@ -40,8 +40,8 @@ export const CLIENT: Mistakes = {
   "core/store/time-limit.ts": {
     "no-time-limit": {
       what: "An unanswered request has no timeout.",
-      find: "await atMost(clock, limitMs, answer,",
-      replace: "await atMost(clock, 2 ** 31 - 1, answer,",
+      find: "await raceTimeout(clock, limitMs, pending,",
+      replace: "await raceTimeout(clock, 2 ** 31 - 1, pending,",
     },
   },
   "core/store/script-runner.ts": {
@@ -70,8 +70,8 @@ export const CLIENT: Mistakes = {
   "core/lease/extend.ts": {
     "renewal-from-the-reply": {
       what: "A renewed lease counts from the arrival of the answer.",
-      find: "const remaining = await commands.extend(portion, { ...options, onSend });",
-      replace: "const remaining = await commands.extend(portion, { ...options, onSend }).finally(onSend);",
+      find: "const remaining = await commands.extend(chunk, { ...options, onSend });",
+      replace: "const remaining = await commands.extend(chunk, { ...options, onSend }).finally(onSend);",
     },
   },
   "core/lease/renewal.ts": {
@@ -90,12 +90,12 @@ export const CLIENT: Mistakes = {
   "core/lease/release.ts": {
     "release-not-asked": {
       what: "A release answers from the client's own state and informs the server later.",
-      find: "await sendRelease(keeper, lease, plainRelease(keeper, lease), options)",
-      replace: '(void releaseLater(keeper, lease), lease.leftMs() > 0 ? "released" : "expired")',
+      find: "await sendRelease(manager, lease, plainRelease(manager, lease), options)",
+      replace: '(void releaseLater(manager, lease), lease.leftMs() > 0 ? "released" : "expired")',
     },
     "release-not-repeated": {
       what: "An unanswered or rejected release is not repeated.",
-      find: "    if (mayBeTemporary(error)) void releaseLater(keeper, lease);\n",
+      find: "    if (mayBeTemporary(error)) void releaseLater(manager, lease);\n",
       replace: "",
       primitive: "mutex",
       scene: "busy",
@@ -141,7 +141,7 @@ export const CLIENT: Mistakes = {
     },
     "unknown-not-taken-back": {
       what: "An unanswered acquire is not withdrawn.",
-      find: "if (wasExecuted || sent.length > 1 || (sent.length === 1 && isUnanswered))",
+      find: "if (wasExecuted || sent.length > 1 || (sent.length === 1 && hasNoReply))",
       replace: "if (false)",
     },
     "deadline-from-the-reply": {
@@ -151,8 +151,8 @@ export const CLIENT: Mistakes = {
     },
     "server-clock-read-at-the-reply": {
       what: "The server's clock is estimated from the arrival of the answer.",
-      find: "serverClock.note(sentAt, reply.serverNow);",
-      replace: "serverClock.note(instant(clock), reply.serverNow);",
+      find: "serverClock.record(sentAt, reply.serverNow);",
+      replace: "serverClock.record(instant(clock), reply.serverNow);",
     },
   },
   "core/queue/grant.ts": {
@@ -169,7 +169,7 @@ export const CLIENT: Mistakes = {
   "core/queue/wait.ts": {
     "claim-not-confirmed": {
       what: "A reservation is handed out as the lease, which then ends with its claim window.",
-      find: "    const grant = this.#wholeLease(reservation);",
+      find: "    const grant = this.#grantIfFullTtl(reservation);",
       replace: `    const { fence, leaseMs, serverNow } = reservation;
     const deadline = this.#attempt.serverClock.deadline(serverNow, leaseMs);
     const grant = deadline && { fence, owner: this.#attempt.claim.owner, deadline };`,

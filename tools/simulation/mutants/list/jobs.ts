@@ -11,11 +11,11 @@ export const JOBS: Mistakes = {
       seed: 2,
     },
   },
-  "cron/job/carried-requests.ts": {
+  "cron/job/combined-requests.ts": {
     "only-attempt-carried": {
       what: "A job's only attempt begins with its first request, whose reply may be lost.",
-      find: "plan.ask.attempts === 1",
-      replace: "plan.ask.attempts < 0",
+      find: "plan.params.attempts === 1",
+      replace: "plan.params.attempts < 0",
       primitive: "cron",
       seed: 1,
     },

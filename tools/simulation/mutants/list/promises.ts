@@ -2,7 +2,7 @@ import type { Mistakes } from "../mutant.ts";
 
 /** Bugs where a lease reports its state accurately, but the caller doesn't get what it requested. */
 export const PROMISES: Mistakes = {
-  "core/calls/wind-down.ts": {
+  "core/calls/shutdown.ts": {
     "close-releases-what-was-handed-over": {
       what: "close() releases a lease on which its adopter relies.",
       find: "return lease.isHandedOver &&",
@@ -13,7 +13,7 @@ export const PROMISES: Mistakes = {
       seed: 4,
     },
   },
-  "core/lease/keeper.ts": {
+  "core/lease/manager.ts": {
     "one-back-off-for-all-shards": {
       what: "A shard that does not answer delays the renewals on the others.",
       find: "(name) => commands.slotOf(name)",
@@ -55,7 +55,7 @@ export const PROMISES: Mistakes = {
     },
     "within-any-namespace": {
       what: "A lease of another namespace is accepted for within.",
-      find: "if (lease.keeper.commands !== keeper.commands)",
+      find: "if (lease.keeper.commands !== manager.commands)",
       replace: "if (false)",
       primitive: "mutex",
       scene: "busy",
@@ -66,7 +66,7 @@ export const PROMISES: Mistakes = {
   "core/lease/renewer.ts": {
     "renewal-waits-for-its-answer": {
       what: "A renewal without an answer is not sent again in time, so a short outage costs the lease.",
-      find: "return Math.max(leftMs * RESEND_SHARE, MIN_RESEND_MS);",
+      find: "return Math.max(leftMs * RESEND_FRACTION, MIN_RESEND_MS);",
       replace: "return 5000;",
       primitive: "mutex",
       scene: "bulk",
@@ -118,10 +118,10 @@ export const PROMISES: Mistakes = {
       seed: 471,
     },
   },
-  "core/store/share-requests.ts": {
+  "core/store/batch-requests.ts": {
     "shared-requests-of-any-size": {
       what: "Calls share a request however large they are together.",
-      find: " && bytes <= MAX_SHARED_BYTES",
+      find: " && bytes <= MAX_BATCH_BYTES",
       replace: "",
       primitive: "mutex",
       scene: "bulk",

@@ -1,6 +1,6 @@
 import { onAbort } from "../../../core/abort.ts";
 import { invalid } from "../../../core/errors.ts";
-import { endingOf, UndoneWork } from "../../../runs/results/response-rule.ts";
+import { classifyResponse, UnsuccessfulWork } from "../../../runs/results/response-rule.ts";
 import type { WithRun } from "../with-run.ts";
 
 /** Accepts the `Handler` type of `@types/aws-lambda`. */
@@ -28,8 +28,8 @@ export async function callHandler<Event, Context, Result>(
     else onAbort(context.run.signal, () => reject(unfinishedError()));
   });
   const { statusCode: status } = Object(result) as { readonly statusCode?: unknown };
-  if (typeof status === "number" && endingOf({ status }) !== "done")
-    throw new UndoneWork(`the handler returned statusCode ${status}.`, { status });
+  if (typeof status === "number" && classifyResponse({ status }) !== "done")
+    throw new UnsuccessfulWork(`the handler returned statusCode ${status}.`, { status });
   return result;
 }
 

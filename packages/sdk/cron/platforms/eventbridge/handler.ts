@@ -1,11 +1,11 @@
 import { checkObject } from "../../../core/check.ts";
-import { atMost, systemClock } from "../../../core/clock.ts";
+import { raceTimeout, systemClock } from "../../../core/clock.ts";
 import { HoldfastError, invalid } from "../../../core/errors.ts";
-import { isUndoneResponse } from "../../../runs/results/response-rule.ts";
+import { isUnsuccessfulResponse } from "../../../runs/results/response-rule.ts";
 import type { Outcome } from "../../job/outcome.ts";
-import { requireDone } from "../answers.ts";
 import { type CronHandlerOptions, createHandler } from "../handler.ts";
 import { findJobName, type JobName } from "../job-name.ts";
+import { requireDone } from "../responses.ts";
 import { withRun } from "../with-run.ts";
 import { callHandler, type LambdaHandler } from "./call.ts";
 import { describeInvocation } from "./firing.ts";
@@ -101,7 +101,7 @@ export function withEventBridge<
         const delivered = handle(firing, async (run) => {
           const result = await callHandler(handler, event, withRun(context, run));
           // Recording the success may take longer than Lambda has left, so it's awaited as background work.
-          if (!isUndoneResponse(result)) resolve(result);
+          if (!isUnsuccessfulResponse(result)) resolve(result);
           return result;
         }).then((outcome) => requireDone(checkWait(outcome, options)));
         background.push(
@@ -111,7 +111,7 @@ export function withEventBridge<
     } finally {
       // Lambda freezes the process as soon as the handler returns.
       const leftMs = context.getRemainingTimeInMillis();
-      await atMost(systemClock, Math.max(leftMs - RETURN_MS, leftMs / 2), drain(background), undefined);
+      await raceTimeout(systemClock, Math.max(leftMs - RETURN_MS, leftMs / 2), drain(background), undefined);
     }
   };
 }

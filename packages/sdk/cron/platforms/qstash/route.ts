@@ -1,13 +1,13 @@
 import { checkObject } from "../../../core/check.ts";
 import { invalid } from "../../../core/errors.ts";
-import { processVariables, readVariable } from "../../../core/platform.ts";
+import { processEnv, readVariable } from "../../../core/platform.ts";
 import { MINUTE_MS } from "../../../runs/check.ts";
 import type { NotInferred } from "../../../runs/no-infer.ts";
 import { FailedResponse, isResponse } from "../../../runs/results/response-rule.ts";
 import { asThrownSuccess } from "../../../runs/results/thrown-success.ts";
-import { answerFor, answerOwnError } from "../answers.ts";
 import { type CronHandlerOptions, createHandler } from "../handler.ts";
-import { findJobName, type JobName, refuseNameless } from "../job-name.ts";
+import { findJobName, type JobName, missingNameResponse } from "../job-name.ts";
+import { answerFor, holdfastErrorResponse } from "../responses.ts";
 import { hasSecret, readSecrets } from "../secret.ts";
 import { findTimeLimit } from "../vercel-deadline.ts";
 import { type WithRun, withRun } from "../with-run.ts";
@@ -90,7 +90,7 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
     const rejection = await authorize(incoming, options);
     if (rejection) return rejection;
     const name = await findJobName(job as JobName<[Input, ...Rest]>, [input, ...rest]);
-    if (name === undefined) return refuseNameless(platform.maker);
+    if (name === undefined) return missingNameResponse(platform.maker);
 
     const { request, worker } = incoming;
     const knownLimit = findTimeLimit();
@@ -115,7 +115,7 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
     });
     const response = await delivered.then(
       (outcome) => answerFor(withRetryDelay(outcome, request.headers, options.lockAtMostForMs ?? LIMIT_MS)),
-      (error) => answerOwnError(name, error),
+      (error) => holdfastErrorResponse(name, error),
     );
     const result = await call;
     return isResponse(result) ? result : response;
@@ -136,7 +136,7 @@ function checkOptions(options: QStashOptions): CronHandlerOptions {
 
 /** Returns a 401 unless the caller is allowed. The reason is only logged, because the caller could be anyone. */
 async function authorize(incoming: Incoming, { env, url }: QStashOptions): Promise<Response | undefined> {
-  const places = [env ?? {}, incoming.worker?.env ?? {}, processVariables()];
+  const places = [env ?? {}, incoming.worker?.env ?? {}, processEnv()];
   if (await hasSecret(incoming.request.headers, readSecrets(places))) return undefined;
   const read = (name: string) => places.map((place) => readVariable(place, name)).find(Boolean) ?? "";
   const problem = await findSignatureProblem(incoming, read, url);

@@ -1,16 +1,16 @@
 import { createBackground } from "../../../core/background.ts";
-import { processVariables, readVariable } from "../../../core/platform.ts";
+import { processEnv, readVariable } from "../../../core/platform.ts";
 import { MINUTE_MS } from "../../../runs/check.ts";
 import {
-  endingOf,
+  classifyResponse,
   FailedResponse,
   isResponse,
   mayBeTimeout,
-  UndoneWork,
+  UnsuccessfulWork,
 } from "../../../runs/results/response-rule.ts";
-import { answerOwnError, answerWithAdvice } from "../answers.ts";
 import { type CronHandlerOptions, createHandler, type ScheduledRun } from "../handler.ts";
-import { findJobName, type JobName, refuseNameless } from "../job-name.ts";
+import { findJobName, type JobName, missingNameResponse } from "../job-name.ts";
+import { holdfastErrorResponse, responseWithAdvice } from "../responses.ts";
 import { hasSecret, readSecrets } from "../secret.ts";
 import { findTimeLimit } from "../vercel-deadline.ts";
 import { refuseCaller } from "./caller.ts";
@@ -18,7 +18,7 @@ import type { Exchange } from "./exchange.ts";
 import { describeFiring } from "./firing.ts";
 
 /** Vercel terminates a function after five minutes unless it sets `maxDuration`. */
-const USUAL_LIMIT_MS = 5 * MINUTE_MS;
+const DEFAULT_LIMIT_MS = 5 * MINUTE_MS;
 /** The lock must not expire before the function ends, regardless of `maxDuration`. */
 export const LOCK_AT_MOST_FOR_MS = 30 * MINUTE_MS;
 
@@ -42,20 +42,20 @@ export function createDelivery<Args extends unknown[]>(
   fn: unknown,
   options: CronHandlerOptions,
 ): Deliver<Args> {
-  const platform = { maker, limitMs: USUAL_LIMIT_MS, run: { lockAtMostForMs: LOCK_AT_MOST_FOR_MS } };
+  const platform = { maker, limitMs: DEFAULT_LIMIT_MS, run: { lockAtMostForMs: LOCK_AT_MOST_FOR_MS } };
   // A name function is resolved per request, so a placeholder is enough to validate the options.
   const handle = createHandler(platform, typeof name === "function" ? "any" : name, fn, options);
   // `env` may be incomplete. Without Vercel's own variables, a preview would be mistaken for production.
   const read = (variable: string) =>
-    readVariable(options.env ?? {}, variable) || readVariable(processVariables(), variable);
+    readVariable(options.env ?? {}, variable) || readVariable(processEnv(), variable);
 
   const deliver: Deliver<Args> = async (exchange, args, work) => {
     const { headers } = exchange.request;
-    const secrets = readSecrets([options.env ?? {}, processVariables()]);
+    const secrets = readSecrets([options.env ?? {}, processEnv()]);
     if (!(await hasSecret(headers, secrets))) return refuseCaller(maker, headers, secrets);
     const job = await findJobName(name, args);
-    if (job === undefined) return refuseNameless(maker);
-    return runJob(job, exchange, work, secrets).catch((error) => answerOwnError(job, error));
+    if (job === undefined) return missingNameResponse(maker);
+    return runJob(job, exchange, work, secrets).catch((error) => holdfastErrorResponse(job, error));
   };
 
   async function runJob(job: string, exchange: Exchange, work: Work, secrets: readonly string[]) {
@@ -72,7 +72,7 @@ export function createDelivery<Args extends unknown[]>(
     // The response doesn't include the error.
     if ("error" in outcome && !(outcome.error instanceof FailedResponse))
       console.error(`holdfast: ${outcome.job} ${outcome.occurrence} failed:`, outcome.error);
-    return answerWithAdvice(outcome, ADVICE);
+    return responseWithAdvice(outcome, ADVICE);
   }
 
   return (exchange, args, work) => {
@@ -94,7 +94,7 @@ async function attemptWork(
   giveUp: AbortController,
 ): Promise<unknown> {
   const head = () => ({ status: exchange.status() ?? 200 });
-  const hasFailed = () => endingOf(head()) !== "done";
+  const hasFailed = () => classifyResponse(head()) !== "done";
   try {
     const result = await work();
     if (hasFailed()) throw errorForStatus(head());
@@ -110,5 +110,5 @@ async function attemptWork(
 /** Timeouts also write to the framework's response, so a possible timeout status isn't treated as a rejection. */
 function errorForStatus(head: { status: number }): Error {
   const message = `the handler responded with status ${head.status}.`;
-  return mayBeTimeout(head.status) ? new Error(message) : new UndoneWork(message, head);
+  return mayBeTimeout(head.status) ? new Error(message) : new UnsuccessfulWork(message, head);
 }

@@ -5,7 +5,7 @@ import {
   nodeClosed,
   nodeEnded,
   toWebRequest,
-  writeAnswer,
+  writeResponse,
 } from "./node-exchange.ts";
 
 // Each framework passes requests to routes differently. None is imported here, so they're detected by shape.
@@ -72,7 +72,7 @@ export function readExchange(maker: string, [first, second]: readonly unknown[])
       ...sharing(input as NodeRequest, second),
       ended: () => nodeEnded(second),
       closed: () => nodeClosed(second),
-      answer: (response) => writeAnswer(response, second),
+      answer: (response) => writeResponse(response, second),
     };
   throw invalid(
     `the ${maker} route was called without a request. It accepts a Request, Node's (req, res), or an event from ` +

@@ -60,7 +60,7 @@ export function nodeClosed(res: NodeResponse): Promise<void> {
 /** These headers describe the body before `fetch` decoded it. */
 const BODY_HEADERS = ["content-encoding", "content-length", "transfer-encoding"];
 
-export async function writeAnswer(response: Response, res: NodeResponse): Promise<undefined> {
+export async function writeResponse(response: Response, res: NodeResponse): Promise<undefined> {
   const body = new Uint8Array(await response.arrayBuffer());
   const wasFetched = response.url !== "";
   res.statusCode = response.status;

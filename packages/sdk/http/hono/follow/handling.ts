@@ -4,8 +4,8 @@ import {
   type Head,
   isHttpException,
   isSameResponse,
-  noteError,
-  noteResponse,
+  recordError,
+  recordResponse,
   type StepRun,
 } from "./step-run.ts";
 import { observeLaterSteps } from "./steps.ts";
@@ -99,10 +99,10 @@ export function startHandling(c: Context, next: Next): Handling {
     try {
       await next();
       // If the handler is combined with this middleware, its response can't be distinguished from others.
-      if (innermost === first && !first.isLast && c.finalized) noteResponse(c, first, c.res);
+      if (innermost === first && !first.isLast && c.finalized) recordResponse(c, first, c.res);
     } catch (error) {
       hasRejected = true;
-      if (innermost === first) noteError(c, first, error);
+      if (innermost === first) recordError(c, first, error);
       throw error;
     } finally {
       isAnsweredEarly = openCalls > 1;

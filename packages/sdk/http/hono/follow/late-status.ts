@@ -17,7 +17,7 @@ const openCalls = new WeakMap<Context, readonly StatusCall[]>();
 export function followStatusCalls(c: Context): void {
   const setStatus = c.status;
   function noteCall(status: number): void {
-    openCalls.set(c, [...(openCalls.get(c) ?? []), { status, isForError: isErrorUnanswered(c) }]);
+    openCalls.set(c, [...(openCalls.get(c) ?? []), { status, isForError: hasErrorWithoutResponse(c) }]);
   }
   noteCall(c.newResponse(null).status);
   replaceMethod(c, "status", (status: 200) => {
@@ -38,6 +38,6 @@ export function readOwnStatus(c: Context): number {
   return openCalls.get(c)?.at(-1)?.status ?? 200;
 }
 
-export function isErrorUnanswered(c: Context): boolean {
+export function hasErrorWithoutResponse(c: Context): boolean {
   return c.error !== undefined && !c.finalized;
 }

@@ -1,6 +1,6 @@
 import type { Context, Next } from "hono";
 import { copyErrorResponse, onResponse } from "./context-writes.ts";
-import { noteMountedResponse, type StepRun } from "./step-run.ts";
+import { recordMountedResponse, type StepRun } from "./step-run.ts";
 
 // Hono wraps each step of a mounted app that has its own `onError`. The wrapper handles the step's errors and drops its
 // response if the context already has one, such as after a timeout. Nothing else references that response. To capture
@@ -27,7 +27,7 @@ export async function runMounted(
 
   function respond(response: Response): void {
     run.isLate = isOvertaken();
-    noteMountedResponse(c, run, response);
+    recordMountedResponse(c, run, response);
     if (!run.isLate) {
       c.res = response;
       isOwnResponse = true;

@@ -2,7 +2,7 @@ import type { Context } from "hono";
 import type { HTTPException } from "hono/http-exception";
 import { copyErrorResponse, onPartOfStep, onResponse } from "./context-writes.ts";
 import { readHeaders } from "./late-headers.ts";
-import { isErrorUnanswered } from "./late-status.ts";
+import { hasErrorWithoutResponse } from "./late-status.ts";
 
 export interface Step {
   /** Whether this is its route's last step. Broader routes, such as a 404 page, may still follow. */
@@ -34,30 +34,30 @@ export function beginRun(c: Context, step: Step): StepRun {
   return run;
 }
 
-export function noteEnd(c: Context, run: StepRun, result: unknown, errorBefore: unknown): void {
+export function recordEnd(c: Context, run: StepRun, result: unknown, errorBefore: unknown): void {
   if (result) {
     const response = result as Response;
     // Hono discards a response if one already exists, but this step may have set the existing one.
     run.isLate = c.finalized && !isSameResponse(response, c.res);
-    noteResponse(c, run, response, isErrorUnanswered(c));
+    recordResponse(c, run, response, hasErrorWithoutResponse(c));
   } else if (c.finalized && c.error === errorBefore) {
     // A combined step returns nothing, so `c.res` may come from a timeout, which must not release the key.
     if (run.isCombined) run.response = c.res;
-    else noteResponse(c, run, c.res);
+    else recordResponse(c, run, c.res);
   }
 }
 
 /** Records the response of a mounted step. It handles its own errors, so this may be an error response. */
-export function noteMountedResponse(c: Context, run: StepRun, response: Response): void {
-  noteResponse(c, run, response, !run.thrown && isErrorUnanswered(c));
-  if (run.thrown) noteFailure(c, run, describeError(run.thrown.error));
+export function recordMountedResponse(c: Context, run: StepRun, response: Response): void {
+  recordResponse(c, run, response, !run.thrown && hasErrorWithoutResponse(c));
+  if (run.thrown) recordFailure(c, run, describeError(run.thrown.error));
 }
 
 /** Records a step's error. `onError` doesn't know what the handler did, so its status never releases the key. */
-export function noteError(c: Context, run: StepRun, error: unknown): void {
+export function recordError(c: Context, run: StepRun, error: unknown): void {
   run.thrown = { error };
   run.isLate = c.finalized;
-  noteFailure(c, run, describeError(error, readHeaders(c)));
+  recordFailure(c, run, describeError(error, readHeaders(c)));
   const stop = onResponse(c, (given) => {
     stop();
     // Hono 5 wraps thrown values that aren't Errors.
@@ -67,12 +67,17 @@ export function noteError(c: Context, run: StepRun, error: unknown): void {
 }
 
 /** @param isDuringOtherError - If true, `onError` may have set the status and headers for another step's error. */
-export function noteResponse(c: Context, run: StepRun, response: Response, isDuringOtherError = false): void {
+export function recordResponse(
+  c: Context,
+  run: StepRun,
+  response: Response,
+  isDuringOtherError = false,
+): void {
   run.response = response;
-  noteFailure(c, run, isDuringOtherError && response.status >= 400 ? describeError(undefined) : response);
+  recordFailure(c, run, isDuringOtherError && response.status >= 400 ? describeError(undefined) : response);
 }
 
-function noteFailure(c: Context, run: StepRun, { status, headers }: Head): void {
+function recordFailure(c: Context, run: StepRun, { status, headers }: Head): void {
   run.failure = status >= 400 ? { status, headers: new Headers(headers) } : undefined;
   // The header may belong to another response produced while this step ran.
   if (run.inheritsRetryAfter || (run.isLate && hasRetryAfter(c))) run.failure?.headers.delete("retry-after");

@@ -4,7 +4,7 @@ import { invalid } from "../../../core/errors.ts";
 import { runWithOwnHeaders, separateHeaders } from "./late-headers.ts";
 import { runMounted } from "./mounted.ts";
 import { matchedEntries, type RouterEntry } from "./router.ts";
-import { beginRun, noteEnd, noteError, type Step, type StepRun } from "./step-run.ts";
+import { beginRun, recordEnd, recordError, type Step, type StepRun } from "./step-run.ts";
 
 // Tracks a request through Hono. A step is a middleware or handler that matches the request.
 //
@@ -63,13 +63,13 @@ async function runStep(c: Context, [call, { handler }]: RouterEntry, next: Next)
   return observed(async () => {
     // A `next` call outlives the next step: it stays pending until `onError` has handled that step's error.
     const result = await runWithOwnHeaders(c, callStep, () => observed(next)).catch((error: unknown) => {
-      noteError(c, run, error);
+      recordError(c, run, error);
       throw error;
     });
     // A mounted step always returns `c.res`. After an early response, that may not be the step's own.
     const own = isMounted ? undefined : result;
     if (!run.response && (own || !all.some((observer) => observer.isAnsweredEarly())))
-      noteEnd(c, run, own, errorBefore);
+      recordEnd(c, run, own, errorBefore);
     return result;
   }, run);
 }

@@ -1,4 +1,4 @@
-import { noLock } from "../../../core/commands/lock-scripts.ts";
+import { ignoreUnreadable } from "../../../core/commands/lock-scripts.ts";
 import type { Database, Step, TableName } from "../../memory/database/database.ts";
 import type { Expiring, KeyPage, Table } from "../../memory/database/table.ts";
 import type { Storage } from "../platform.ts";
@@ -64,7 +64,7 @@ export class StoredDatabase implements Database {
         const entries = new OpenRecord(this.#storage, address, now, "a record").entries();
         return entries.filter((entry) => entry.table === table).map(({ key }) => key);
       } catch (error) {
-        return noLock(error) ?? [];
+        return ignoreUnreadable(error) ?? [];
       }
     });
     return { keys: keys.sort(), cursor: String(next ?? 0) };

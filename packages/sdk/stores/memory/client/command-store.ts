@@ -4,7 +4,7 @@ import { invalid } from "../../../core/errors.ts";
 import type { Reply, RunOptions, Store } from "../../../core/store/store.ts";
 import type { FirstStore } from "../../../first/commands/first-command.ts";
 import type { OnceStore } from "../../../once/commands/once-commands.ts";
-import type { CarriedJobStore } from "../../../runs/commands/carried-job-commands.ts";
+import type { CombinedJobStore } from "../../../runs/commands/combined-job-commands.ts";
 import type { CronStore } from "../../../runs/commands/cron-store.ts";
 import type { Call } from "../commands.ts";
 import { carriedJobCommands, cronCommands, onceCommands } from "./cron-commands.ts";
@@ -20,7 +20,7 @@ export function commandStore(
   maker: string,
   deliver: (call: Call, options: RunOptions) => Promise<unknown>,
 ): Store {
-  const store: CommandStore & GuardStore & CronStore & CarriedJobStore & OnceStore & FirstStore = {
+  const store: CommandStore & GuardStore & CronStore & CombinedJobStore & OnceStore & FirstStore = {
     run(script, _keys, _args, options = {}) {
       const { call } = script as Partial<CallScript>;
       return call ? (deliver(call, options) as Promise<Reply>) : Promise.reject(noLua(maker, script.name));

@@ -1,7 +1,7 @@
 import { subscribeTo } from "../../../core/commands/connection.ts";
 import type { RunOptions, Store } from "../../../core/store/store.ts";
 import type { OnceCommands } from "../../../once/commands/once-commands.ts";
-import type { CarriedJobCommands } from "../../../runs/commands/carried-job-commands.ts";
+import type { CombinedJobCommands } from "../../../runs/commands/combined-job-commands.ts";
 import type { CronStoreCommands } from "../../../runs/commands/cron-store.ts";
 import type { InspectsLocks } from "../../../runs/commands/task-reader.ts";
 import type { Reading, RunningAttempt } from "../jobs/running.ts";
@@ -47,7 +47,7 @@ export function cronCommands(
   };
 }
 
-export function carriedJobCommands(store: Store, namespace: string): CarriedJobCommands {
+export function carriedJobCommands(store: Store, namespace: string): CombinedJobCommands {
   const send = sender(store, namespace);
   return {
     acquireAndBegin: (ask, target, claim, terms, mode, maxWaiters, options) =>

@@ -1,6 +1,6 @@
 import { listNames } from "../../../core/commands/list-keys.ts";
 import type { StoreCommands } from "../../../core/commands/lock-commands.ts";
-import { reporting } from "../../../core/commands/script-caller.ts";
+import { withEvents } from "../../../core/commands/script-caller.ts";
 import { checkValueKey } from "../../../core/commands/value-commands.ts";
 import type { Emit, Verb } from "../../../core/events.ts";
 import type { Store } from "../../../core/store/store.ts";
@@ -13,7 +13,7 @@ export function lockCommands(store: Store, namespace: string, emit: Emit): Store
   /** Sends a command whose retries are reported as events about these locks. */
   function sendAs(during: Verb, locks: readonly (string | { readonly name: string })[]): Send {
     const names = locks.map((lock) => (typeof lock === "string" ? lock : lock.name));
-    return (command, args, options) => send(command, args, reporting(options, emit, names, during));
+    return (command, args, options) => send(command, args, withEvents(options, emit, names, during));
   }
 
   return {

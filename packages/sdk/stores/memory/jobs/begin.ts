@@ -1,4 +1,4 @@
-import type { StoreBeginAsk } from "../../../runs/commands/cron-store.ts";
+import type { StoreBeginRequest } from "../../../runs/commands/cron-store.ts";
 import type { BeginReply } from "../../../runs/commands/task-commands.ts";
 import type { Step } from "../database/database.ts";
 import { addRun, endRun } from "./history.ts";
@@ -24,7 +24,7 @@ import {
 } from "./task.ts";
 
 /** Starts an attempt under the task's lock, or reports why it can't. Without a lease, it only reports why. */
-export function begin(step: Step, ask: StoreBeginAsk): BeginReply {
+export function begin(step: Step, ask: StoreBeginRequest): BeginReply {
   const { now } = step;
   const known = findTask(step, ask.task);
   const task = known ?? newTask(ask.task);

@@ -1,8 +1,8 @@
 import type { AcquireMode } from "../../../core/commands/lease-commands.ts";
 import type { Claim } from "../../../core/commands/target.ts";
 import type { AcquiredWith } from "../../../core/commands/work.ts";
-import type { FinishedWithRelease } from "../../../runs/commands/carried-commands.ts";
-import type { ArrivalAsk, JobCall } from "../../../runs/commands/carried-job-commands.ts";
+import type { FinishedWithRelease } from "../../../runs/commands/combined-commands.ts";
+import type { ArrivalRequest, JobCall } from "../../../runs/commands/combined-job-commands.ts";
 import type { BeginReply, FinishAsk } from "../../../runs/commands/task-commands.ts";
 import type { Step } from "../database/database.ts";
 import { acquire } from "../lock/acquire.ts";
@@ -27,7 +27,7 @@ const MAX_CALLS = 16;
 /** If there's work to do, tries to acquire the lock and start an attempt. */
 export function acquireAndBeginJob(
   step: Step,
-  { wouldQueue, ...delivery }: ArrivalAsk,
+  { wouldQueue, ...delivery }: ArrivalRequest,
   request: Request,
   mode: AcquireMode,
   maxWaiters: number,

@@ -2,10 +2,10 @@ import type { AcquireMode } from "../../../core/commands/lease-commands.ts";
 import type { Claim } from "../../../core/commands/target.ts";
 import type { AcquiredWith, ReleasedWith } from "../../../core/commands/work.ts";
 import type {
-  OnceBeginAsk,
   OnceBeginReply,
+  OnceBeginRequest,
   OnceCallId,
-  OnceFinishAsk,
+  OnceFinishRequest,
 } from "../../../once/commands/once-commands.ts";
 import { fingerprintsDiffer } from "../../../runs/check.ts";
 import type { FinishReply } from "../../../runs/commands/task-commands.ts";
@@ -36,7 +36,7 @@ import {
 /** Responds from the key's stored state if possible. Otherwise, tries to acquire the lock and start an attempt. */
 export function acquireAndBegin(
   step: Step,
-  ask: OnceBeginAsk,
+  ask: OnceBeginRequest,
   request: Request,
   mode: AcquireMode,
   maxWaiters: number,
@@ -52,7 +52,7 @@ export function acquireAndBegin(
   return { lock, work: { state: "busy", attempt: isRunning ? task.attempts : task.attempts + 1, isRunning } };
 }
 
-function findAnswer(task: TaskState, ask: OnceBeginAsk): OnceBeginReply | undefined {
+function findAnswer(task: TaskState, ask: OnceBeginRequest): OnceBeginReply | undefined {
   const { result, resultTypes, remembered, error } = task;
   const succeeded = { state: "succeeded", result, remembered, ...(resultTypes && { resultTypes }) } as const;
   if (hasOtherFingerprint(task, ask.fingerprint)) return { state: "mismatch" };
@@ -64,7 +64,7 @@ function findAnswer(task: TaskState, ask: OnceBeginAsk): OnceBeginReply | undefi
   return ask.shareFailure && error !== null ? { state: "failed", error, details: result } : undefined;
 }
 
-function begin(step: Step, task: TaskState, ask: OnceBeginAsk, fence: number): OnceBeginReply {
+function begin(step: Step, task: TaskState, ask: OnceBeginRequest, fence: number): OnceBeginReply {
   const attempt = { ...ask, fence, round: 1, lock: "task" } as const;
   if (isRunningFor(task, ask)) {
     // An earlier reply was lost, so the function never ran. This start replaces the earlier one.
@@ -84,7 +84,7 @@ function begin(step: Step, task: TaskState, ask: OnceBeginAsk, fence: number): O
 
 export function finishAndRelease(
   step: Step,
-  ask: OnceFinishAsk,
+  ask: OnceFinishRequest,
   lease: Claim & { readonly name: string; readonly fence: number },
 ): ReleasedWith<FinishReply["state"]> {
   const task = findTask(step, ask.task) ?? newTask(ask.task);

@@ -1,4 +1,4 @@
-import type { StoreBeginAsk } from "../../../runs/commands/cron-store.ts";
+import type { StoreBeginRequest } from "../../../runs/commands/cron-store.ts";
 import type { BeginReply, SkipReason } from "../../../runs/commands/task-commands.ts";
 import type { Step } from "../database/database.ts";
 import { addRun, countRefusedOccurrences } from "./history.ts";
@@ -10,7 +10,7 @@ import type { TaskState } from "./task.ts";
 /** A request with its task and job. `once` keys have no job. */
 export interface Delivery {
   readonly step: Step;
-  readonly ask: StoreBeginAsk;
+  readonly ask: StoreBeginRequest;
   readonly task: TaskState;
   readonly job: Job | undefined;
 }

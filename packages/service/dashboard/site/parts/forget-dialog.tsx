@@ -1,5 +1,5 @@
 import { systemClock } from "@holdfast/sdk";
-import { type ExplainedKey, type Forgetting, randomToken } from "@holdfast/sdk/internal";
+import { type ExplainedKey, type ForgetResult, randomToken } from "@holdfast/sdk/internal";
 import { useMemo } from "preact/hooks";
 import type { Session } from "../state/session.ts";
 import { FormDialog } from "./dialog.tsx";
@@ -9,7 +9,7 @@ interface Props {
   readonly session: Session;
   readonly report: ExplainedKey;
   readonly onClose: () => void;
-  readonly onAnswered: (answer: Forgetting) => void;
+  readonly onAnswered: (answer: ForgetResult) => void;
 }
 
 /** Clears only the displayed attempt. The key may run again while the user types, and that result must be kept. */
@@ -18,7 +18,7 @@ export function ForgetDialog({ session, report: { key, fence }, onClose, onAnswe
   const id = useMemo(() => randomToken(systemClock), []);
   const forget = async (form: FormData) => {
     const reason = String(form.get("reason")).trim();
-    const { state } = await session.api.send<{ state: Forgetting }>("POST", "/v1/once/forget", {
+    const { state } = await session.api.send<{ state: ForgetResult }>("POST", "/v1/once/forget", {
       once: key,
       id,
       fence,

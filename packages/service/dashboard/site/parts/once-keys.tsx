@@ -1,6 +1,6 @@
 import {
   type ExplainedKey,
-  type Forgetting,
+  type ForgetResult,
   NOT_FORGOTTEN,
   type ReadableResult,
 } from "@holdfast/sdk/internal";
@@ -50,7 +50,7 @@ function Cards({ session, keys, version, children }: Props) {
     loaded.current = version;
   }, [version]);
   const forgetting = useSignal<ExplainedKey | null>(null);
-  const answer = useSignal<Forgetting | null>(null);
+  const answer = useSignal<ForgetResult | null>(null);
   return (
     <>
       <ForgetAnswer answer={answer.value} />
@@ -80,7 +80,7 @@ function Cards({ session, keys, version, children }: Props) {
   );
 }
 
-function ForgetAnswer({ answer }: { answer: Forgetting | null }) {
+function ForgetAnswer({ answer }: { answer: ForgetResult | null }) {
   if (answer === null || answer === "forgotten")
     return (
       <p class="said" role="status">

@@ -1,4 +1,4 @@
-import { keyOfLock, keysMeantBy } from "@holdfast/sdk/internal";
+import { candidateKeys, keyOfLock } from "@holdfast/sdk/internal";
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { HistoryBody, InspectionBody, LockEventBody } from "../../../protocol/index.ts";
@@ -80,7 +80,7 @@ export function LockView({ session, name }: { session: Session; name: string }) 
       <Loaded from={now}>
         {(lock) => (
           <>
-            {mayBeKey(lock) && <OnceKeys session={session} keys={keysMeantBy(name)} version={lock.held} />}
+            {mayBeKey(lock) && <OnceKeys session={session} keys={candidateKeys(name)} version={lock.held} />}
             <Summary lock={lock} />
             <div class="lock-now">
               <section class="card" aria-labelledby="holders">

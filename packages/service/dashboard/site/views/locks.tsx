@@ -1,4 +1,4 @@
-import { keysMeantBy } from "@holdfast/sdk/internal";
+import { candidateKeys } from "@holdfast/sdk/internal";
 import { useEffect } from "preact/hooks";
 import type { LockPageBody } from "../../../protocol/index.ts";
 import { Pager, Search, usePages } from "../parts/fields.tsx";
@@ -89,7 +89,7 @@ export function LocksView({ session }: { session: Session }) {
           )
         }
       </Loaded>
-      {data?.locks.length === 0 && <OnceKeys session={session} keys={keysMeantBy(prefix || contains)} />}
+      {data?.locks.length === 0 && <OnceKeys session={session} keys={candidateKeys(prefix || contains)} />}
       {holder !== "" && <HeldBy session={session} holder={holder} />}
       {data !== null && (
         <footer class="table-foot">

@@ -1,4 +1,4 @@
-import { keysMeantBy, possibleOnceKeys } from "@holdfast/sdk/internal";
+import { candidateKeys, possibleOnceKeys } from "@holdfast/sdk/internal";
 import { useSignal } from "@preact/signals";
 import { ApiError } from "../api/client.ts";
 import { useSending } from "../parts/dialog.tsx";
@@ -41,7 +41,7 @@ function ByKey({ session }: { session: Session }) {
         />
       </search>
       {key !== "" && (
-        <Found session={session} keys={keysMeantBy(key)}>
+        <Found session={session} keys={candidateKeys(key)}>
           The key is new, expired, or cleared, so the next call will run. Keys used with isFirst aren't shown.
         </Found>
       )}

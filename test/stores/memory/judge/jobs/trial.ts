@@ -1,9 +1,9 @@
 import type { LockCommands } from "../../../../../packages/sdk/core/commands/lock-commands.ts";
 import { lockCommands } from "../../../../../packages/sdk/core/commands/lock-scripts.ts";
-import { carriedJobCommands } from "../../../../../packages/sdk/cron/commands/carried-commands.ts";
+import { combinedJobCommands } from "../../../../../packages/sdk/cron/commands/combined-commands.ts";
 import { storeCommands } from "../../../../../packages/sdk/cron/commands/store-commands.ts";
 import { type OnceCommands, onceCommands } from "../../../../../packages/sdk/once/commands/once-commands.ts";
-import type { CarriedJobCommands } from "../../../../../packages/sdk/runs/commands/carried-job-commands.ts";
+import type { CombinedJobCommands } from "../../../../../packages/sdk/runs/commands/combined-job-commands.ts";
 import {
   jobKeys,
   jobLock,
@@ -33,7 +33,7 @@ export const JOB = "report";
 
 interface Commands {
   readonly cron: CronCommands;
-  readonly carried: CarriedJobCommands;
+  readonly carried: CombinedJobCommands;
   readonly once: OnceCommands;
   readonly locks: LockCommands;
 }
@@ -63,7 +63,7 @@ export class JobTrial {
     const [memory, server] = await askBoth(sides, ({ store }) =>
       request({
         cron: storeCommands(store, NAMESPACE),
-        carried: carriedJobCommands(store, NAMESPACE, undefined),
+        carried: combinedJobCommands(store, NAMESPACE, undefined),
         once: onceCommands(store, NAMESPACE, undefined),
         locks: lockCommands(store, NAMESPACE, undefined),
       }),

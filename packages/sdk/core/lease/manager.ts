@@ -3,17 +3,17 @@ import type { Clock, Deadline } from "../clock.ts";
 import type { Emit } from "../events.ts";
 import { captureContext, type InContext } from "../request-scope.ts";
 import { type CleanUp, createCleanUp } from "./clean-up.ts";
-import type { KeeperCommands } from "./extend.ts";
+import type { ManagerCommands } from "./extend.ts";
+import type { LeaseInfo } from "./lease-info.ts";
 import { type LeaseOrigin, LeaseState } from "./lease-state.ts";
 import { Renewer } from "./renewer.ts";
 import { createScheduler } from "./scheduler.ts";
-import type { LeaseTerms } from "./terms.ts";
 
 /** State shared by a client's leases. */
-export class LeaseKeeper {
+export class LeaseManager {
   readonly clock: Clock;
   readonly emit: Emit;
-  readonly commands: KeeperCommands;
+  readonly commands: ManagerCommands;
   readonly background: Background;
   readonly renewer: Renewer;
   readonly cleanUp: CleanUp;
@@ -22,13 +22,13 @@ export class LeaseKeeper {
   /** Number of pending releases, including background ones. */
   openReleases = 0;
   /** Called when a lease is serialized to JSON. */
-  onHandOver: ((terms: LeaseTerms) => void) | undefined;
+  onHandOver: ((info: LeaseInfo) => void) | undefined;
 
   /** @param shared - The context for work involving multiple leases. */
   constructor(
     clock: Clock,
     emit: Emit,
-    commands: KeeperCommands,
+    commands: ManagerCommands,
     background: Background,
     shared: InContext = captureContext(),
   ) {
@@ -42,8 +42,8 @@ export class LeaseKeeper {
     this.cleanUp = createCleanUp({ clock, background, together: commands.cancelAll, scheduler: scheduler() });
   }
 
-  track(terms: LeaseTerms, deadline: Deadline, origin: LeaseOrigin): LeaseState {
-    const lease = new LeaseState(this.clock, this.emit, terms, deadline, origin);
+  track(info: LeaseInfo, deadline: Deadline, origin: LeaseOrigin): LeaseState {
+    const lease = new LeaseState(this.clock, this.emit, info, deadline, origin);
     this.leases.add(lease);
     lease.onEnd(() => this.leases.delete(lease));
     return lease;

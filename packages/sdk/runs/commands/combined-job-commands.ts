@@ -1,6 +1,6 @@
 import type { RunOptions, Store } from "../../core/index.ts";
-import type { CarriedCommands } from "./carried-commands.ts";
-import type { StoreBeginAsk } from "./cron-store.ts";
+import type { CombinedCommands } from "./combined-commands.ts";
+import type { StoreBeginRequest } from "./cron-store.ts";
 import type { BeginAsk, BeginReply, FinishAsk } from "./task-commands.ts";
 
 // Job commands that piggyback on acquiring and releasing the lock.
@@ -9,7 +9,7 @@ import type { BeginAsk, BeginReply, FinishAsk } from "./task-commands.ts";
 export type JobCall = Pick<BeginAsk, "task" | "id" | "keepForMs" | "lockAtMostForMs">;
 
 /** A delivery's first request. `ends` only applies if it acquires the lock. */
-export interface ArrivalAsk extends Omit<StoreBeginAsk, "fence" | "round" | "held"> {
+export interface ArrivalRequest extends Omit<StoreBeginRequest, "fence" | "round" | "held"> {
   /** Whether the call would queue for the lock. `lockAtLeastForMs` then applies to its arrival, too. */
   readonly wouldQueue: boolean;
 }
@@ -17,12 +17,13 @@ export interface ArrivalAsk extends Omit<StoreBeginAsk, "fence" | "round" | "hel
 /** `isUnlisted` means an attempt started, but its job may be missing from the job list. */
 export type ArrivalReply = BeginReply & { readonly isUnlisted?: true };
 
-export interface CarriedJobCommands extends CarriedCommands<JobCall, ArrivalAsk, ArrivalReply, FinishAsk> {
+export interface CombinedJobCommands
+  extends CombinedCommands<JobCall, ArrivalRequest, ArrivalReply, FinishAsk> {
   /** Call after an `isUnlisted` reply. The job list is in another cluster slot, so it needs a separate request. */
-  listJob?(ask: BeginAsk, options: RunOptions): Promise<void>;
+  listJob?(request: BeginAsk, options: RunOptions): Promise<void>;
 }
 
 /** A store that implements these commands itself. */
-export interface CarriedJobStore extends Store {
-  carriedJobCommands(store: Store, namespace: string): CarriedJobCommands;
+export interface CombinedJobStore extends Store {
+  carriedJobCommands(store: Store, namespace: string): CombinedJobCommands;
 }

@@ -1,4 +1,4 @@
-import { abortWith, completeSignal, onAbort } from "../abort.ts";
+import { abortWith, onAbort, polyfillSignal } from "../abort.ts";
 import { isHeldLease } from "./held-lease.ts";
 import type { Lease } from "./lease.ts";
 
@@ -6,7 +6,7 @@ import type { Lease } from "./lease.ts";
  * Returns a signal that aborts with `lease.signal`'s reason when the lease is actually lost. `lease.signal` aborts
  * early when the client is closing, so it can't tell you whether completed work is still valid.
  */
-export function trueLoss(lease: Lease): AbortSignal {
+export function actualLossSignal(lease: Lease): AbortSignal {
   const { signal } = lease;
   if (!isHeldLease(lease)) return signal;
   const state = lease.leaseState;
@@ -14,5 +14,5 @@ export function trueLoss(lease: Lease): AbortSignal {
   const awaitEnd = () => state.onEnd(() => state.loss && abortWith(lost, signal.reason));
   if (signal.aborted) awaitEnd();
   else onAbort(signal, awaitEnd);
-  return completeSignal(lost.signal);
+  return polyfillSignal(lost.signal);
 }

@@ -1,10 +1,10 @@
 import { elapsedMs, instant } from "../core/clock.ts";
 import { randomToken } from "../core/commands/target.ts";
 import type { Lease } from "../core/index.ts";
-import { leave } from "../core/lease/held-lease.ts";
-import { beginWithGrant, finishWithRelease } from "../runs/attempt/carried.ts";
-import { beginWait } from "../runs/attempt/patience.ts";
+import { releaseAfterWork } from "../core/lease/held-lease.ts";
+import { beginWithAcquire, finishWithRelease } from "../runs/attempt/combined.ts";
 import { type Finish, finishCommand } from "../runs/attempt/record.ts";
+import { startRetryWindow } from "../runs/attempt/retry-window.ts";
 import { unknownStateError } from "../runs/attempt/start.ts";
 import type { OwnDatabase, TaskContext } from "../runs/context.ts";
 import type { OnceCommands } from "./commands/once-commands.ts";
@@ -12,17 +12,17 @@ import type { OncePlan } from "./options.ts";
 import type { TryStart } from "./requests.ts";
 
 /** Piggybacks the start on the acquire request and the finish on the release request. */
-export function startWithLock(
+export function startCombined(
   context: TaskContext,
   database: OwnDatabase,
   commands: OnceCommands,
   plan: OncePlan,
 ): TryStart {
   const { clock } = context;
-  const { task, lockAtMostForMs, keepForMs, fingerprint } = plan.ask;
-  const whileWaiting = beginWait(clock, plan);
+  const { task, lockAtMostForMs, keepForMs, fingerprint } = plan.params;
+  const retryOptions = startRetryWindow(clock, plan);
 
-  function carryFinish(lease: Lease, attempt: number, beganAt: number): Finish {
+  function combinedFinish(lease: Lease, attempt: number, beganAt: number): Finish {
     const began = instant(clock);
     return finishWithRelease(lease, finishCommand(context, plan, lease.fence, 1), (record, ...release) => {
       const endedAt = beganAt + Math.round(elapsedMs(clock, began));
@@ -34,25 +34,25 @@ export function startWithLock(
     plan.signal?.throwIfAborted();
     const call = { task, id: randomToken(clock) };
     const { shareFailure } = plan;
-    const ask = { ...call, lockAtMostForMs, keepForMs, fingerprint, awaitedAttempt, shareFailure };
+    const request = { ...call, lockAtMostForMs, keepForMs, fingerprint, awaitedAttempt, shareFailure };
     let holder = { freeInMs: 0, heldForMs: 0 };
-    const { lease, work } = await beginWithGrant(context, database, plan, {
-      patience: whileWaiting(),
+    const { lease, work } = await beginWithAcquire(context, database, plan, {
+      retryWindow: retryOptions(),
       async send(...acquire) {
-        const reply = await commands.acquireAndBegin(ask, ...acquire);
+        const reply = await commands.acquireAndBegin(request, ...acquire);
         if (reply.lock !== "skipped" && "freeInMs" in reply.lock) holder = reply.lock;
         return reply;
       },
       withdrawStart: (options) => commands.withdrawStart(call, options),
     });
     if (work.state !== "began") {
-      if (lease) await leave(lease);
+      if (lease) await releaseAfterWork(lease);
       return work.state === "busy"
         ? { ...work, freeInMs: holder.freeInMs, heldForMs: holder.heldForMs }
         : work;
     }
     if (!lease) throw unknownStateError();
     const { attempt, interrupted, now } = work;
-    return { state: "began", lease, attempt, interrupted, finish: carryFinish(lease, attempt, now) };
+    return { state: "began", lease, attempt, interrupted, finish: combinedFinish(lease, attempt, now) };
   };
 }

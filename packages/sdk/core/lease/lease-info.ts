@@ -3,7 +3,7 @@ import type { Json, LeaseMode } from "../values.ts";
 import type { LeaseJSON } from "./lease.ts";
 
 /** What was granted: the part of a lease that doesn't depend on elapsed time. */
-export interface LeaseTerms {
+export interface LeaseInfo {
   readonly names: readonly string[];
   readonly kind: LockKind;
   readonly weight: number;
@@ -16,16 +16,16 @@ export interface LeaseTerms {
   readonly acquiredAt: number;
 }
 
-/** Whether a lease with these terms satisfies the target. */
+/** Whether the lease satisfies the target. */
 export function covers(
-  terms: LeaseTerms,
+  info: LeaseInfo,
   { name, kind, weight }: Pick<Target, "name" | "kind" | "weight">,
 ): boolean {
-  return terms.names.includes(name) && terms.kind === kind && terms.weight >= weight;
+  return info.names.includes(name) && info.kind === kind && info.weight >= weight;
 }
 
-export function toLeaseJSON(terms: LeaseTerms, expiresAt: number): LeaseJSON {
-  const { names, kind, weight, mode, claim, fences, metadata, acquiredAt, ttlMs } = terms;
+export function toLeaseJSON(info: LeaseInfo, expiresAt: number): LeaseJSON {
+  const { names, kind, weight, mode, claim, fences, metadata, acquiredAt, ttlMs } = info;
   return {
     version: 1,
     name: names[0] ?? "",
@@ -43,10 +43,10 @@ export function toLeaseJSON(terms: LeaseTerms, expiresAt: number): LeaseJSON {
 }
 
 /** A lease with at least this fraction of its TTL left is treated as full-length. */
-export const WHOLE_SHARE = 0.9;
-const MAX_USUAL_REPLY_MS = 1000;
+export const FULL_TTL_FRACTION = 0.9;
+const MAX_TYPICAL_REPLY_MS = 1000;
 
 /** How much of a lease can normally elapse before it reaches the caller. Anything more indicates a stall. */
-export function usualDelayMs(ttlMs: number): number {
-  return Math.max(ttlMs * (1 - WHOLE_SHARE), MAX_USUAL_REPLY_MS);
+export function typicalDelayMs(ttlMs: number): number {
+  return Math.max(ttlMs * (1 - FULL_TTL_FRACTION), MAX_TYPICAL_REPLY_MS);
 }

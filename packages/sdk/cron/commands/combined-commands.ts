@@ -2,8 +2,8 @@ import { isCommandStore } from "../../core/commands/command-store.ts";
 import { workScripts } from "../../core/commands/work.ts";
 import type { Emit } from "../../core/events.ts";
 import type { Store } from "../../core/index.ts";
-import { decodeFinishWithRelease } from "../../runs/commands/carried-commands.ts";
-import type { CarriedJobCommands, CarriedJobStore } from "../../runs/commands/carried-job-commands.ts";
+import { decodeFinishWithRelease } from "../../runs/commands/combined-commands.ts";
+import type { CombinedJobCommands, CombinedJobStore } from "../../runs/commands/combined-job-commands.ts";
 import { isCronStore } from "../../runs/commands/cron-store.ts";
 import { taskKeys } from "../../runs/commands/keys.ts";
 import { decodeBegin, isUnlisted } from "../../runs/commands/replies.ts";
@@ -21,38 +21,41 @@ import {
  * Whether the store can combine job commands with lock requests, through scripts or its own `carriedJobCommands`. A
  * store from an older copy of this package may support neither.
  */
-export function carriesJobs(store: Store): boolean {
+export function supportsCombinedJobs(store: Store): boolean {
   return "carriedJobCommands" in store || !(isCronStore(store) || isCommandStore(store));
 }
 
-/** Job commands that piggyback on acquiring and releasing the lock. Check `carriesJobs` first. */
-export function carriedJobCommands(store: Store, namespace: string, emit: Emit): CarriedJobCommands {
+/** Job commands that piggyback on acquiring and releasing the lock. Check `supportsCombinedJobs` first. */
+export function combinedJobCommands(store: Store, namespace: string, emit: Emit): CombinedJobCommands {
   if ("carriedJobCommands" in store) {
-    const own = (store as CarriedJobStore).carriedJobCommands(store, namespace);
+    const own = (store as CombinedJobStore).carriedJobCommands(store, namespace);
     return {
       ...own,
-      acquireAndBegin: (ask, ...acquire) =>
-        own.acquireAndBegin({ ...ask, listedMs: listedForMs(ask) }, ...acquire),
+      acquireAndBegin: (request, ...acquire) =>
+        own.acquireAndBegin({ ...request, listedMs: listedForMs(request) }, ...acquire),
     };
   }
   const scripts = workScripts(store, namespace, emit);
   const list = createJobList(store, namespace);
   return {
-    async acquireAndBegin(ask, ...acquire) {
-      const args = [...beginArguments({ ...ask, fence: 0, round: 1, held: false }), Number(ask.wouldQueue)];
-      const keys = taskKeys(namespace, ask.task);
+    async acquireAndBegin(request, ...acquire) {
+      const args = [
+        ...beginArguments({ ...request, fence: 0, round: 1, held: false }),
+        Number(request.wouldQueue),
+      ];
+      const keys = taskKeys(namespace, request.task);
       const { lock, work } = await scripts.acquire(
         { script: acquireAndBeginJobScript, keys, args },
         ...acquire,
       );
       return { lock, work: { ...decodeBegin(work), ...(isUnlisted(work) && { isUnlisted: true }) } };
     },
-    async finishAndRelease(ask, lease, claim, options) {
-      const keys = taskKeys(namespace, ask.task);
-      const work = { script: finishAndReleaseJobScript, keys, args: finishArguments(ask) };
+    async finishAndRelease(request, lease, claim, options) {
+      const keys = taskKeys(namespace, request.task);
+      const work = { script: finishAndReleaseJobScript, keys, args: finishArguments(request) };
       const reply = decodeFinishWithRelease(await scripts.release(work, lease, claim, options));
       // Omit the release's options, which would retry this write for the rest of the lease.
-      await list.noteEnd(ask, {});
+      await list.recordEnd(request, {});
       return reply;
     },
     withdrawStart: ({ task, id, keepForMs, lockAtMostForMs }, options) =>
@@ -63,6 +66,6 @@ export function carriedJobCommands(store: Store, namespace: string, emit: Emit):
         [id, keepForMs, lockAtMostForMs],
         options,
       ),
-    listJob: list.noteStart,
+    listJob: list.recordStart,
   };
 }

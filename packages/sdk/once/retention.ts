@@ -2,15 +2,15 @@ import { checkMs } from "../core/check.ts";
 import { HoldfastError } from "../core/errors.ts";
 import { DAY_MS, MINUTE_MS, TASK_LIMITS } from "../runs/check.ts";
 
-export interface Keeping {
+export interface Retention {
   readonly keepForMs: number;
   /** Set if the `keepForMs` callback didn't return a duration. Thrown after the result is stored. */
   readonly mistake?: HoldfastError;
 }
 
 /** The validated `keepForMs` option. */
-export interface KeepRule<T> {
-  of(result: T): Keeping;
+export interface RetentionRule<T> {
+  of(result: T): Retention;
   /** How long to keep a thrown redirect or 404. */
   readonly withoutResultMs: number;
   /** How long to keep a running or failed attempt's record, so waiting calls can find it. */
@@ -20,9 +20,14 @@ export interface KeepRule<T> {
 }
 
 /** @throws HoldfastError `invalid-argument` if the duration is out of range. */
-export function parseKeepRule<T>(keep: number | ((result: T) => number) = DAY_MS): KeepRule<T> {
+export function parseRetention<T>(keep: number | ((result: T) => number) = DAY_MS): RetentionRule<T> {
   if (typeof keep === "function")
-    return { of: (result) => ask(keep, result), withoutResultMs: DAY_MS, recordMs: DAY_MS, mayBeZero: true };
+    return {
+      of: (result) => computeRetention(keep, result),
+      withoutResultMs: DAY_MS,
+      recordMs: DAY_MS,
+      mayBeZero: true,
+    };
   const { min, max } = TASK_LIMITS.keepForMs;
   const keepForMs = keep === 0 ? 0 : checkMs("keepForMs", keep, min, max, " (or 0 to store nothing)");
   return {
@@ -33,21 +38,21 @@ export function parseKeepRule<T>(keep: number | ((result: T) => number) = DAY_MS
   };
 }
 
-function ask<T>(keep: (result: T) => number, result: T): Keeping {
+function computeRetention<T>(keep: (result: T) => number, result: T): Retention {
   const { min, max } = TASK_LIMITS.keepForMs;
   let ms: unknown;
   try {
     ms = keep(result);
   } catch (cause) {
-    return keptByDefault("threw an error", { cause });
+    return fallbackRetention("threw an error", { cause });
   }
-  if (typeof ms !== "number") return keptByDefault(`returned a value of type ${typeof ms}`);
-  if (Number.isNaN(ms)) return keptByDefault("returned NaN");
+  if (typeof ms !== "number") return fallbackRetention(`returned a value of type ${typeof ms}`);
+  if (Number.isNaN(ms)) return fallbackRetention("returned NaN");
   return { keepForMs: ms <= 0 ? 0 : Math.min(Math.max(Math.floor(ms), min), max) };
 }
 
 /** Keeps the result despite the error, because the caller's retry would otherwise repeat completed work. */
-function keptByDefault(what: string, options: { readonly cause?: unknown } = {}): Keeping {
+function fallbackRetention(what: string, options: { readonly cause?: unknown } = {}): Retention {
   const message =
     `keepForMs ${what}: it must return a number of milliseconds for every result. Your function ran, and later ` +
     "calls get its result for 24 hours or until you call once.forget.";

@@ -9,12 +9,12 @@ import type { Plan } from "./plan.ts";
  */
 export const JOB_START_MS = 10_000;
 /** A job with `attempts: 1` is the least likely to be redelivered, so it retries for 30 seconds total. */
-const ONLY_START_MS = 30_000 - LAST_TRY_MS;
+const SINGLE_ATTEMPT_START_MS = 30_000 - LAST_TRY_MS;
 
-/** Options for a request that stays useful for `leftMs`. It's retried for up to one TTL, within `maxRequests`. */
-export function patienceFor({ ttlMs, budget }: Plan, leftMs: number): RunOptions {
-  if (leftMs <= 0) return {};
-  const patienceMs = Math.min(leftMs, ttlMs);
+/** Options for a request that stays useful for `remainingMs`. It's retried for up to one TTL, within `maxRequests`. */
+export function retryWindowFor({ ttlMs, budget }: Plan, remainingMs: number): RunOptions {
+  if (remainingMs <= 0) return {};
+  const patienceMs = Math.min(remainingMs, ttlMs);
   const { waiting: tries, outageMs = patienceMs } = budget;
   return {
     patienceMs,
@@ -24,10 +24,10 @@ export function patienceFor({ ttlMs, budget }: Plan, leftMs: number): RunOptions
 }
 
 /** Starts a call's wait. The returned function supplies options for requests sent during that wait. */
-export function beginWait(clock: Clock, plan: Plan): () => RunOptions {
-  const { ask, waits, waitMs } = plan;
-  const startMs = ask.attempts === 1 ? ONLY_START_MS : JOB_START_MS;
+export function startRetryWindow(clock: Clock, plan: Plan): () => RunOptions {
+  const { params, waits, waitMs } = plan;
+  const startMs = params.attempts === 1 ? SINGLE_ATTEMPT_START_MS : JOB_START_MS;
   const jobWaitMs = Math.max(waits.running || waits.busy ? waitMs : 0, startMs);
-  const end = { from: instant(clock), ms: "once" in ask.task ? waitMs : jobWaitMs };
-  return () => patienceFor(plan, msUntil(clock, end));
+  const end = { from: instant(clock), ms: "once" in params.task ? waitMs : jobWaitMs };
+  return () => retryWindowFor(plan, msUntil(clock, end));
 }

@@ -11,9 +11,9 @@ const MAX_OPEN_REQUESTS = 32;
 /** Workers queue any requests beyond this limit. */
 const MAX_OPEN_IN_A_WORKER = 6;
 /** Maximum commands per request. Every caller in a batch waits for its last command, so large batches add latency. */
-const MAX_SHARED_COMMANDS = 100;
+const MAX_BATCH_COMMANDS = 100;
 /** Maximum batch body size: nginx accepts 1 MiB by default, and Upstash 10 MB. A larger command is sent alone. */
-const MAX_SHARED_BYTES = 1_000_000;
+const MAX_BATCH_BYTES = 1_000_000;
 /** Maximum time a command stays queued, since the server may never respond to earlier requests. */
 const MAX_WAIT_MS = 100;
 
@@ -30,7 +30,7 @@ interface Call {
  * Limits concurrent requests. At the limit, commands queue until the next response and are then batched in call order.
  * A call that would succeed alone also succeeds in a batch.
  */
-export function shareRequests(clock: Clock, send: SendCommands): SendCommands {
+export function batchRequests(clock: Clock, send: SendCommands): SendCommands {
   const maxOpen = isWorkerd() ? MAX_OPEN_IN_A_WORKER : MAX_OPEN_REQUESTS;
   let waiting: Call[] = [];
   const open = new Set<AbortSignal>();
@@ -56,9 +56,9 @@ export function shareRequests(clock: Clock, send: SendCommands): SendCommands {
   function sendWaiting(): void {
     clock.clearTimeout(timer);
     waiting = waiting.filter(isAwaited);
-    const calls = waiting.splice(0, countSharing(waiting));
+    const calls = waiting.splice(0, batchSize(waiting));
     if (waiting.length > 0) timer = backgroundTimer(clock, sendWaiting, MAX_WAIT_MS);
-    void sendTogether(request, calls);
+    void sendBatch(request, calls);
   }
 
   return (commands, signal, onResend) => {
@@ -75,12 +75,12 @@ function isAwaited({ signal }: Call): boolean {
   return !signal().aborted;
 }
 
-function countSharing(calls: readonly Call[]): number {
+function batchSize(calls: readonly Call[]): number {
   let bytes = 0;
   for (const [i, call] of calls.entries()) {
     bytes += call.bytes;
     // Don't batch a script that waits for replicas, because it would delay the other calls.
-    const fits = i < MAX_SHARED_COMMANDS && bytes <= MAX_SHARED_BYTES && call.commands.length === 1;
+    const fits = i < MAX_BATCH_COMMANDS && bytes <= MAX_BATCH_BYTES && call.commands.length === 1;
     if (!fits) return Math.max(i, 1);
   }
   return calls.length;
@@ -91,14 +91,14 @@ function countSharing(calls: readonly Call[]): number {
  * cause, so the batch is recursively halved and resent until only calls that fail on their own are rejected. Callers
  * are notified of each resend because their commands may have run, for example if only the reply was too large.
  */
-async function sendTogether(request: SendCommands, calls: readonly Call[]): Promise<void> {
+async function sendBatch(request: SendCommands, calls: readonly Call[]): Promise<void> {
   const [first, second] = calls;
   if (!first) return;
   if (!second) return request(first.commands, first.signal).then(first.resolve, first.reject);
   try {
     const commands = calls.flatMap((call) => call.commands);
     const outcomes = await request(commands, sharedSignal(calls));
-    if (!mayConcernOne(outcomes)) {
+    if (!mayBeCausedByOne(outcomes)) {
       for (const [i, { resolve }] of calls.entries()) resolve([outcomes[i] ?? (outcomes[0] as SendOutcome)]);
       return;
     }
@@ -111,14 +111,11 @@ async function sendTogether(request: SendCommands, calls: readonly Call[]): Prom
   const awaited = calls.filter(isAwaited);
   for (const call of awaited) notify(call.onResend, undefined);
   const half = Math.ceil(awaited.length / 2);
-  await Promise.all([
-    sendTogether(request, awaited.slice(0, half)),
-    sendTogether(request, awaited.slice(half)),
-  ]);
+  await Promise.all([sendBatch(request, awaited.slice(0, half)), sendBatch(request, awaited.slice(half))]);
 }
 
 /** Whether a batch got a single error that might not apply to all its commands. */
-function mayConcernOne([only, another]: readonly SendOutcome[]): boolean {
+function mayBeCausedByOne([only, another]: readonly SendOutcome[]): boolean {
   return only !== undefined && another === undefined && "error" in only && !refusesAllCommands(only.error);
 }
 

@@ -1,4 +1,4 @@
-import { garbage } from "../../core/commands/replies.ts";
+import { malformedReplyError } from "../../core/commands/replies.ts";
 import type {
   AcquireArguments,
   AcquiredWith,
@@ -6,7 +6,7 @@ import type {
   ReleasedWith,
 } from "../../core/commands/work.ts";
 import type { Reply, RunOptions } from "../../core/index.ts";
-import { newerFormat } from "./replies.ts";
+import { newerFormatError } from "./replies.ts";
 import type { FinishReply } from "./task-commands.ts";
 
 /** The reply to a combined finish and release. */
@@ -16,14 +16,14 @@ export type FinishedWithRelease = ReleasedWith<FinishReply["state"]>;
  * Idempotent task commands that piggyback on acquiring and releasing the lock. `once` and jobs each have their own
  * request and reply types.
  */
-export interface CarriedCommands<Call, Start extends Call, Started, End> {
-  acquireAndBegin(ask: Start, ...acquire: AcquireArguments): Promise<AcquiredWith<Started>>;
-  finishAndRelease(ask: End, ...release: ReleaseArguments): Promise<FinishedWithRelease>;
+export interface CombinedCommands<Call, Start extends Call, Started, End> {
+  acquireAndBegin(request: Start, ...acquire: AcquireArguments): Promise<AcquiredWith<Started>>;
+  finishAndRelease(request: End, ...release: ReleaseArguments): Promise<FinishedWithRelease>;
   /** Cancels the attempt that a call may have started without receiving a reply. */
   withdrawStart(call: Call, options: RunOptions): Promise<unknown>;
 }
 
 export function decodeFinishWithRelease({ wasHeld, work }: ReleasedWith<Reply>): FinishedWithRelease {
   if (work === "recorded" || work === "stale") return { wasHeld, work };
-  throw work === "newer" ? newerFormat() : garbage();
+  throw work === "newer" ? newerFormatError() : malformedReplyError();
 }

@@ -10,17 +10,17 @@ function countBytes({ name }: { readonly name: string }): number {
   return 3 * name.length * (KEYS_PER_NAME + 1) + ROW_BYTES;
 }
 
-/** Splits rows into size-limited batches, preserving order. */
-export function portions<Row extends { readonly name: string }>(rows: readonly Row[]): Row[][] {
-  const parts: Row[][] = [];
+/** Splits rows into size-limited chunks, preserving order. */
+export function splitIntoChunks<Row extends { readonly name: string }>(rows: readonly Row[]): Row[][] {
+  const chunks: Row[][] = [];
   let bytes = MAX_BYTES;
   for (const row of rows) {
     bytes += countBytes(row);
     if (bytes > MAX_BYTES) {
-      parts.push([]);
+      chunks.push([]);
       bytes = countBytes(row);
     }
-    parts.at(-1)?.push(row);
+    chunks.at(-1)?.push(row);
   }
-  return parts;
+  return chunks;
 }

@@ -1,7 +1,7 @@
-import { WAIT_UNTIL_OF_A_WORKER } from "../background.ts";
+import { WORKER_WAIT_UNTIL_HINT } from "../background.ts";
 import { invalid, restoreAbortReason } from "../errors.ts";
 import { beginWork } from "../lease/begin-work.ts";
-import { keepAlive, leave } from "../lease/held-lease.ts";
+import { keepAlive, releaseAfterWork } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
 import { outermost } from "../lease/nested.ts";
 import { checkRelease, type ReleaseMode } from "../lease/options.ts";
@@ -10,12 +10,12 @@ import type { ClientContext } from "./context.ts";
 // Shared by the methods that take a callback: `request`, `update`, and `transaction`.
 
 /** @throws HoldfastError `invalid-argument` if the platform would terminate a background release after the response. */
-export function parseRelease(context: ClientContext, given: unknown): ReleaseMode {
-  const release = given === undefined ? context.defaults.release : checkRelease(given);
+export function parseRelease(context: ClientContext, value: unknown): ReleaseMode {
+  const release = value === undefined ? context.defaults.release : checkRelease(value);
   if (release === "background" && !context.canWorkInBackground())
     throw invalid(
       'release: "background" needs waitUntil on Workers and Lambda, where work stops once the response is sent. ' +
-        `Pass it to the lock client. In a Worker, create the client ${WAIT_UNTIL_OF_A_WORKER}.`,
+        `Pass it to the lock client. In a Worker, create the client ${WORKER_WAIT_UNTIL_HINT}.`,
     );
   return release;
 }
@@ -24,10 +24,10 @@ export function parseRelease(context: ClientContext, given: unknown): ReleaseMod
  * Completes a call even if the caller forgets to await it. Otherwise, a Worker would terminate it and leave the lock
  * held.
  */
-export async function runToEnd<T>(context: ClientContext, call: () => Promise<T>): Promise<T> {
+export async function runToCompletion<T>(context: ClientContext, call: () => Promise<T>): Promise<T> {
   let end = () => {};
   // Don't pass `call`'s own promise, because async stack traces only follow promises that nothing else awaits.
-  context.current.keeper.background(
+  context.current.manager.background(
     new Promise<void>((resolve) => {
       end = resolve;
     }),
@@ -41,7 +41,7 @@ export async function runToEnd<T>(context: ClientContext, call: () => Promise<T>
 }
 
 /** Runs `fn` and releases the lease when it settles. */
-export async function runUnder<T>(
+export async function runUnderLease<T>(
   context: ClientContext,
   lease: Lease,
   release: ReleaseMode,
@@ -65,7 +65,7 @@ export async function runUnder<T>(
   } finally {
     letExit();
     outer.leaseState.openWork -= nestedWork;
-    if (isAwaited) await leave(lease);
+    if (isAwaited) await releaseAfterWork(lease);
     else context.releases.start(lease);
   }
 }

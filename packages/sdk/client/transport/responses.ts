@@ -7,37 +7,37 @@ import type {
 } from "../../core/commands/replies.ts";
 import { DAY_MS } from "../../core/limits.ts";
 import type { InspectionBody, LeaseBody, LockPageBody, QueuedAnswer } from "./bodies.ts";
-import type { Answer } from "./transport.ts";
+import type { ServiceResponse } from "./transport.ts";
 
 // Converts responses to command replies. Readers return `undefined` for anything the lock service wouldn't send,
 // because the response may come from a proxy.
 
-function isWhole(value: unknown, min = 0, max: number = Number.MAX_SAFE_INTEGER): value is number {
+function isInteger(value: unknown, min = 0, max: number = Number.MAX_SAFE_INTEGER): value is number {
   return typeof value === "number" && Number.isSafeInteger(value) && value >= min && value <= max;
 }
 
-const isDuration = (value: unknown): value is number => isWhole(value, 0, DAY_MS);
+const isDuration = (value: unknown): value is number => isInteger(value, 0, DAY_MS);
 
-function readLease({ status, body }: Answer): LeaseBody | undefined {
+function readLease({ status, body }: ServiceResponse): LeaseBody | undefined {
   const lease = body.lease as LeaseBody | undefined;
   const isValid =
     status === 200 &&
     typeof lease === "object" &&
     lease !== null &&
-    isWhole(lease.fence, 1) &&
+    isInteger(lease.fence, 1) &&
     isDuration(lease.remainingMs) &&
     typeof lease.owner === "string" &&
-    isWhole(lease.storeTime);
+    isInteger(lease.storeTime);
   return isValid ? lease : undefined;
 }
 
-function readBusy({ body }: Answer) {
+function readBusy({ body }: ServiceResponse) {
   const { freeInMs = 0, heldForMs = 0, position = 0, storeTime } = body;
-  if (!isWhole(freeInMs) || !isWhole(heldForMs) || !isWhole(storeTime)) return undefined;
+  if (!isInteger(freeInMs) || !isInteger(heldForMs) || !isInteger(storeTime)) return undefined;
   return { freeInMs, heldForMs, place: position, serverNow: storeTime };
 }
 
-export function readAcquire(answer: Answer): AcquireReply | undefined {
+export function readAcquire(answer: ServiceResponse): AcquireReply | undefined {
   const lease = readLease(answer);
   if (lease) {
     const { fence, remainingMs, owner, storeTime: serverNow = 0 } = lease;
@@ -45,9 +45,9 @@ export function readAcquire(answer: Answer): AcquireReply | undefined {
   }
   if (answer.status === 202) {
     const queued = answer.body.queued as QueuedAnswer["queued"] | undefined;
-    if (!queued || !isWhole(queued.position, 1) || !isWhole(queued.storeTime)) return undefined;
+    if (!queued || !isInteger(queued.position, 1) || !isInteger(queued.storeTime)) return undefined;
     const { freeInMs, heldForMs, position: place, storeTime: serverNow } = queued;
-    return isWhole(freeInMs) && isWhole(heldForMs)
+    return isInteger(freeInMs) && isInteger(heldForMs)
       ? { status: "queued", freeInMs, heldForMs, place, serverNow }
       : undefined;
   }
@@ -56,55 +56,56 @@ export function readAcquire(answer: Answer): AcquireReply | undefined {
   const busy = code === "held" || code === "queue-full" ? readBusy(answer) : undefined;
   // Multi-node locks have no queue, and this attempt's earlier requests may have left votes behind. Those are withdrawn
   // when the attempt is abandoned.
-  const again = isWhole(retryInMs) && { retryInMs, unsettled: true };
+  const again = isInteger(retryInMs) && { retryInMs, unsettled: true };
   return busy && { status: code === "held" ? "held" : "full", ...busy, ...again };
 }
 
 /** Returns the hash that identifies the waiter in inspections. */
-export function readHash({ body }: Answer): string | undefined {
+export function readHash({ body }: ServiceResponse): string | undefined {
   return (body as Partial<QueuedAnswer>).queued?.hash;
 }
 
-export function readAcquireAll(answer: Answer, count: number): AcquireAllReply | undefined {
+export function readAcquireAll(answer: ServiceResponse, count: number): AcquireAllReply | undefined {
   const lease = readLease(answer);
   if (lease) {
     const { fence, fences = [fence], remainingMs, owner, storeTime: serverNow = 0 } = lease;
-    const known = Array.isArray(fences) && fences.length === count && fences.every((one) => isWhole(one, 1));
+    const known =
+      Array.isArray(fences) && fences.length === count && fences.every((one) => isInteger(one, 1));
     return known ? { status: "granted", fences, remainingMs, owner, serverNow } : undefined;
   }
   const { code, blocked } = answer.body;
   if (code === "attempt-ended") return { status: "ended" };
-  const busy = code === "held" && isWhole(blocked, 0, count - 1) ? readBusy(answer) : undefined;
+  const busy = code === "held" && isInteger(blocked, 0, count - 1) ? readBusy(answer) : undefined;
   return busy && { status: "held", blocked: blocked as number, ...busy };
 }
 
-export function readConvert({ body }: Answer): ConvertReply | undefined {
+export function readConvert({ body }: ServiceResponse): ConvertReply | undefined {
   const { fence, remainingMs } = body;
-  if (isWhole(fence, 1) && isDuration(remainingMs)) return { status: "converted", fence, remainingMs };
+  if (isInteger(fence, 1) && isDuration(remainingMs)) return { status: "converted", fence, remainingMs };
   if (body.code === "lost") return { status: "lost" };
   return body.code === "other-readers" ? { status: "refused" } : undefined;
 }
 
-export function readRemaining({ body }: Answer, count: number): number[] | undefined {
+export function readRemaining({ body }: ServiceResponse, count: number): number[] | undefined {
   const { remainingMs } = body;
   const isValid = Array.isArray(remainingMs) && remainingMs.length === count && remainingMs.every(isDuration);
   return isValid ? remainingMs : undefined;
 }
 
-export function readOutcome({ body: { outcome } }: Answer): boolean | undefined {
+export function readOutcome({ body: { outcome } }: ServiceResponse): boolean | undefined {
   if (outcome === "released") return true;
   return outcome === "expired" || outcome === "lost" ? false : undefined;
 }
 
-export function readBroken({ body: { broken } }: Answer): boolean | undefined {
+export function readBroken({ body: { broken } }: ServiceResponse): boolean | undefined {
   return typeof broken === "boolean" ? broken : undefined;
 }
 
-export function readCount({ body: { remaining } }: Answer, count: number): number | undefined {
-  return isWhole(remaining, 0, count) ? remaining : undefined;
+export function readCount({ body: { remaining } }: ServiceResponse, count: number): number | undefined {
+  return isInteger(remaining, 0, count) ? remaining : undefined;
 }
 
-export function readNothing({ status }: Answer): true | undefined {
+export function readNothing({ status }: ServiceResponse): true | undefined {
   return status === 204 ? true : undefined;
 }
 
@@ -116,10 +117,16 @@ function known({ hash, weight, mode, metadata }: InspectionBody["waiters" | "hol
 }
 
 /** Converts the service's times to the database's clock, which fencing tokens are derived from. */
-export function readInspection({ body }: Pick<Answer, "body">): InspectReply | undefined {
+export function readInspection({ body }: Pick<ServiceResponse, "body">): InspectReply | undefined {
   const { kind, capacity, used, holders, waiters, waiting, lastFence, nodes, asOf } =
     body as Partial<InspectionBody>;
-  if (!isWhole(asOf) || !isWhole(capacity) || !isWhole(used) || !isWhole(waiting) || !isWhole(lastFence))
+  if (
+    !isInteger(asOf) ||
+    !isInteger(capacity) ||
+    !isInteger(used) ||
+    !isInteger(waiting) ||
+    !isInteger(lastFence)
+  )
     return undefined;
   if (!Array.isArray(holders) || !Array.isArray(waiters)) return undefined;
   const [first] = holders;
@@ -151,7 +158,7 @@ export function readInspection({ body }: Pick<Answer, "body">): InspectReply | u
   };
 }
 
-export function readPage({ body }: Answer): NamePage | undefined {
+export function readPage({ body }: ServiceResponse): NamePage | undefined {
   const { locks, inspections, cursor = "0" } = body as Partial<LockPageBody>;
   if (!Array.isArray(locks) || typeof cursor !== "string") return undefined;
   if (!Array.isArray(inspections)) return { names: locks.map(({ name }) => name), cursor };

@@ -1,49 +1,49 @@
-import { failedAcrossSlots, hasOneSlot } from "../../core/commands/slots.ts";
+import { detectCrossSlot, hasOneSlot } from "../../core/commands/slots.ts";
 import type { RunOptions } from "../../core/index.ts";
-import { beginWithGrant, finishWithRelease } from "../../runs/attempt/carried.ts";
+import { beginWithAcquire, finishWithRelease } from "../../runs/attempt/combined.ts";
 import type { Plan } from "../../runs/attempt/plan.ts";
-import { describeAttempt, type Finish } from "../../runs/attempt/record.ts";
+import { attemptFields, type Finish } from "../../runs/attempt/record.ts";
 import { type Began, unknownStateError } from "../../runs/attempt/start.ts";
-import type { ArrivalReply, CarriedJobCommands } from "../../runs/commands/carried-job-commands.ts";
+import type { ArrivalReply, CombinedJobCommands } from "../../runs/commands/combined-job-commands.ts";
 import type { BeginAsk } from "../../runs/commands/task-commands.ts";
 import type { Context, OwnDatabase } from "../../runs/context.ts";
-import { isUnknownToObject } from "./legacy.ts";
+import { isUnsupportedCommand } from "./legacy.ts";
 import { type JobRequests, needsLock, separateRequests } from "./requests.ts";
 
 /**
  * Sends begin in the same request as acquire, and finish in the same request as release. Lock waits and retries still
  * use one request per step.
  */
-export function carriedRequests(
+export function combinedRequests(
   context: Context,
   database: OwnDatabase,
-  commands: CarriedJobCommands,
+  commands: CombinedJobCommands,
   plan: Plan,
 ): JobRequests {
   const separate = separateRequests(context, plan);
   // A per-occurrence lock is in a different cluster slot from the job's records.
-  if (plan.ask.lock === "task" && !hasOneSlot(database.store)) return separate;
+  if (plan.params.lock === "task" && !hasOneSlot(database.store)) return separate;
   // A start counts as an attempt even if its response is lost. If only one attempt is allowed, don't start it until the
   // store has responded to an earlier request.
-  if (plan.ask.attempts === 1) return separate;
-  let canCarry = true;
+  if (plan.params.attempts === 1) return separate;
+  let canCombine = true;
 
   /** Rethrows unless the error means the store needs separate requests, in which case nothing was changed. */
-  function stopCarrying(error: unknown): void {
-    if (!isUnknownToObject(error) && !failedAcrossSlots(database.store, error)) throw error;
-    canCarry = false;
+  function stopCombining(error: unknown): void {
+    if (!isUnsupportedCommand(error) && !detectCrossSlot(database.store, error)) throw error;
+    canCombine = false;
   }
 
   async function arrive(isFinal: boolean): ReturnType<JobRequests["arrive"]> {
-    const ask = { ...separate.describe(isFinal), wouldQueue: plan.waits.busy };
-    const { lease, work } = await beginWithGrant<ArrivalReply | null>(context, database, plan, {
-      patience: separate.whileWaiting(),
+    const request = { ...separate.describe(isFinal), wouldQueue: plan.waits.busy };
+    const { lease, work } = await beginWithAcquire<ArrivalReply | null>(context, database, plan, {
+      retryWindow: separate.retryOptions(),
       send: (...acquire) =>
-        commands.acquireAndBegin(ask, ...acquire).catch((error: unknown) => {
-          stopCarrying(error);
+        commands.acquireAndBegin(request, ...acquire).catch((error: unknown) => {
+          stopCombining(error);
           return { lock: "skipped", work: null };
         }),
-      withdrawStart: (options) => commands.withdrawStart(ask, options),
+      withdrawStart: (options) => commands.withdrawStart(request, options),
     });
     if (!work) return separate.arrive(isFinal);
     if (!lease) {
@@ -58,12 +58,12 @@ export function carriedRequests(
     return { lease, begun: { isFinal, send } };
   }
 
-  function carryFinish({ lease, finish: finishAlone }: Began, round: number): Finish {
-    const attempt = describeAttempt(context, plan, lease.fence, round);
+  function combinedFinish({ lease, finish: finishAlone }: Began, round: number): Finish {
+    const attempt = attemptFields(context, plan, lease.fence, round);
     return async (record, options, beforeRelease) => {
       // Don't release the lock along with the finish if a retry may follow, because the retry needs the lease.
       const mayRetry = record.state !== "succeeded" && plan.backoff !== undefined;
-      if (mayRetry || !canCarry) return finishAlone(record, options);
+      if (mayRetry || !canCombine) return finishAlone(record, options);
       const finish = finishWithRelease(lease, finishAlone, async (sent, ...release) => {
         const reply = await commands.finishAndRelease({ ...attempt, ...sent }, ...release);
         // Emit `run-ended` before the release event, the same order as when finish and release are two requests.
@@ -71,7 +71,7 @@ export function carriedRequests(
         return reply;
       });
       return finish(record, options).catch((error: unknown) => {
-        stopCarrying(error);
+        stopCombining(error);
         return finishAlone(record, options);
       });
     };
@@ -82,7 +82,7 @@ export function carriedRequests(
     arrive,
     async begin(lease, round, ...rest) {
       const start = await separate.begin(lease, round, ...rest);
-      return start.state === "began" ? { ...start, finish: carryFinish(start, round) } : start;
+      return start.state === "began" ? { ...start, finish: combinedFinish(start, round) } : start;
     },
   };
 }

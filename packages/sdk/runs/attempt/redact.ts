@@ -1,7 +1,7 @@
 // Errors from HTTP clients and database drivers quote URLs and headers, and every operator can see stored errors. Each
 // pattern runs in linear time, because messages can be any length.
 
-const HIDDEN = "***";
+const REDACTED = "***";
 
 /**
  * Each pattern matches a secret in a form that ordinary sentences don't use. The first group captures the text before
@@ -31,17 +31,17 @@ const OPENS_VALUE =
   /pass(?:w|phrase)|pwd|secret|token|key|credential|authorization|bearer|cookie|params|["`=‘“]|'(?![st]$)/i;
 
 /** Redacts secrets in known formats from an error's own message. Other formats aren't detected. */
-export function hideSecrets(message: string): string {
-  return SECRETS.reduce((text, pattern) => text.replace(pattern, `$1${HIDDEN}`), message);
+export function redactSecrets(message: string): string {
+  return SECRETS.reduce((text, pattern) => text.replace(pattern, `$1${REDACTED}`), message);
 }
 
 /** Keeps only plain words, short numbers, and `known` words from a message the app didn't write. */
 export function keepPlainWords(message: string, known: readonly string[]): string {
   const kept: string[] = [];
   let isValue = false;
-  for (const word of hideSecrets(message).match(/\S+/g) ?? []) {
+  for (const word of redactSecrets(message).match(/\S+/g) ?? []) {
     if (known.includes(word) || (!isValue && PLAIN_WORD.test(word))) kept.push(word);
-    else if (kept.at(-1) !== HIDDEN) kept.push(HIDDEN);
+    else if (kept.at(-1) !== REDACTED) kept.push(REDACTED);
     isValue ||= OPENS_VALUE.test(word);
   }
   return kept.join(" ");

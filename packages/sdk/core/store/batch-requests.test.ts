@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { HoldfastError } from "../errors.ts";
 import { type CountingClock, countingClock } from "../test-clock.ts";
+import { batchRequests } from "./batch-requests.ts";
 import type { SendOutcome } from "./replies.ts";
-import { shareRequests } from "./share-requests.ts";
 
 let clock: CountingClock;
 beforeEach(() => {
@@ -16,7 +16,7 @@ afterEach(() => {
 
 function server() {
   const requests: { commands: string[]; signal: AbortSignal; answer(outcomes?: SendOutcome[]): void }[] = [];
-  const send = shareRequests(
+  const send = batchRequests(
     clock,
     (commands, signal) =>
       new Promise((resolve) => {
@@ -115,7 +115,7 @@ it.each([
   ["an error", async (): Promise<SendOutcome[]> => [{ error: "ERR failed to parse command" }]],
   ["a status", () => Promise.reject(new HoldfastError("refused", "the store answered HTTP 400"))],
 ])("a command for which a whole request is refused with %s fails alone", async (_, refuse) => {
-  const send = shareRequests(clock, async (commands) =>
+  const send = batchRequests(clock, async (commands) =>
     commands.some(([name]) => name === "c50") ? refuse() : commands.map(([result = ""]) => ({ result })),
   );
   const outcomes = await Promise.all(

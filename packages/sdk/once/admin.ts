@@ -27,7 +27,7 @@ export interface KeyReport {
 }
 
 /** What each state means for the next call, as shown in the CLI and dashboard. */
-export const MEANINGS: Readonly<Record<KeyReport["state"], string>> = {
+export const STATE_DESCRIPTIONS: Readonly<Record<KeyReport["state"], string>> = {
   remembered: "Calls with this key get the stored result without running.",
   running: "A call is running. No other can start until it ends.",
   failed: "The latest call failed. The next one will run.",
@@ -67,7 +67,7 @@ export function keyOfLock(name: string): string | undefined {
 }
 
 /** Returns the keys a user might mean: the name itself, and the key with that lock name. */
-export function keysMeantBy(name: string): string[] {
+export function candidateKeys(name: string): string[] {
   return [name, keyOfLock(name) ?? ""].filter(canBeKey);
 }
 
@@ -76,9 +76,9 @@ export function canBeKey(text: string): boolean {
 }
 
 /** The result of `forgetKey`. Only `forgotten` clears the key. `changed` means it ran again after the given attempt. */
-export type Forgetting = "forgotten" | "free" | "running" | "changed";
+export type ForgetResult = "forgotten" | "free" | "running" | "changed";
 
-export const NOT_FORGOTTEN: Readonly<Record<Exclude<Forgetting, "forgotten">, string>> = {
+export const NOT_FORGOTTEN: Readonly<Record<Exclude<ForgetResult, "forgotten">, string>> = {
   free: "Nothing is stored for this key.",
   running:
     "A call with this key is running, so nothing was cleared. A crashed call counts as running until its lockAtMostForMs has passed.",
@@ -91,16 +91,16 @@ export const NOT_FORGOTTEN: Readonly<Record<Exclude<Forgetting, "forgotten">, st
  */
 export async function forgetKey(
   commands: Pick<CronCommands, "look" | "forget">,
-  ask: ForgetAsk,
+  request: ForgetAsk,
   options: RunOptions,
-): Promise<Forgetting> {
-  const { once: key, fence } = ask;
+): Promise<ForgetResult> {
+  const { once: key, fence } = request;
   const before = await read(commands, key, false, options);
   if (!before || before.state === "idle") return "free";
-  if (await commands.forget?.(ask, options)) return "forgotten";
+  if (await commands.forget?.(request, options)) return "forgotten";
   const after = await read(commands, key, false, options);
-  const isMeant = fence === undefined || after?.once?.fence === fence;
-  return isMeant || after?.state === "running" ? "running" : "changed";
+  const fenceMatches = fence === undefined || after?.once?.fence === fence;
+  return fenceMatches || after?.state === "running" ? "running" : "changed";
 }
 
 async function read(
@@ -109,10 +109,10 @@ async function read(
   results: boolean,
   options: RunOptions,
 ): Promise<TaskRecord | undefined> {
-  const ask = { tasks: [{ once: key }], results };
-  const { records } = await commands.look({ ...ask, details: true }, options).catch((error: unknown) => {
+  const request = { tasks: [{ once: key }], results };
+  const { records } = await commands.look({ ...request, details: true }, options).catch((error: unknown) => {
     // A legacy service rejects unknown fields.
-    if (hasCode(error, "invalid-argument")) return commands.look(ask, options);
+    if (hasCode(error, "invalid-argument")) return commands.look(request, options);
     throw error;
   });
   return records[0] ?? undefined;

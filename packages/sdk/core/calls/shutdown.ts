@@ -1,9 +1,9 @@
 import { onAbort } from "../abort.ts";
 import { type Clock, sleep } from "../clock.ts";
 import { HoldfastError } from "../errors.ts";
-import { LEAVE_MS } from "../lease/held-lease.ts";
-import type { LeaseKeeper } from "../lease/keeper.ts";
+import { RELEASE_WAIT_MS } from "../lease/held-lease.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
+import type { LeaseManager } from "../lease/manager.ts";
 import { releaseLater } from "../lease/release.ts";
 import { FINISHED_WAIT_MS } from "../store/retry.ts";
 
@@ -24,10 +24,10 @@ const CLEAN_UP_MS = 500;
 const POLL_MS = 10;
 
 /** Returns a `clock.now()` timestamp, or `Infinity` while it depends on a signal that hasn't aborted. */
-type Moment = () => number;
+type GetDeadline = () => number;
 
 /** Returns the deadline for a `close()` that starts now. */
-export function whenTimeIsUp(clock: Clock, until: AbortSignal | undefined): Moment {
+export function closeDeadline(clock: Clock, until: AbortSignal | undefined): GetDeadline {
   let at = until ? Number.POSITIVE_INFINITY : clock.now() + FINISH_MS;
   const end = () => {
     at = clock.now();
@@ -38,16 +38,16 @@ export function whenTimeIsUp(clock: Clock, until: AbortSignal | undefined): Mome
 }
 
 /** Ends all of a client's leases. @throws HoldfastError `unavailable` if any couldn't be released in time. */
-export async function windDown(keeper: LeaseKeeper, until: AbortSignal | undefined): Promise<void> {
-  const { clock } = keeper;
+export async function shutdown(manager: LeaseManager, until: AbortSignal | undefined): Promise<void> {
+  const { clock } = manager;
   const started = clock.now();
-  const finishBy = whenTimeIsUp(clock, until);
-  const releaseBy = await endLeases(clock, finishBy, keeper.leases, (lease) => releaseLater(keeper, lease));
-  keeper.renewer.stopAll();
+  const finishBy = closeDeadline(clock, until);
+  const releaseBy = await endLeases(clock, finishBy, manager.leases, (lease) => releaseLater(manager, lease));
+  manager.renewer.stopAll();
   // Cleanup after failed or canceled calls gets less time and never throws, because those calls didn't return a lease.
-  const isCleaningUp = () => keeper.cleanUp.size > 0 && clock.now() < started + FINISHED_WAIT_MS;
-  await waitWhile(clock, releaseBy, () => keeper.openReleases > 0 || isCleaningUp());
-  if (keeper.openReleases > 0)
+  const isCleaningUp = () => manager.cleanUp.size > 0 && clock.now() < started + FINISHED_WAIT_MS;
+  await waitWhile(clock, releaseBy, () => manager.openReleases > 0 || isCleaningUp());
+  if (manager.openReleases > 0)
     throw new HoldfastError("unavailable", "the store didn't respond, so the remaining leases will expire.");
 }
 
@@ -59,50 +59,53 @@ export async function windDown(keeper: LeaseKeeper, until: AbortSignal | undefin
  */
 export async function endLeases(
   clock: Clock,
-  finishBy: Moment,
+  finishBy: GetDeadline,
   leases: ReadonlySet<LeaseState>,
   release: (lease: LeaseState) => unknown,
-): Promise<Moment> {
+): Promise<GetDeadline> {
   const started = clock.now();
 
-  /** Ends the leases that fail `mayStay`. Returns whether any remain. */
-  function keepOnly(mayStay: (lease: LeaseState) => boolean, { isTimeUp }: { isTimeUp: boolean }): boolean {
-    let staysAny = false;
+  /** Ends the leases that fail `shouldKeep`. Returns whether any remain. */
+  function releaseExcept(
+    shouldKeep: (lease: LeaseState) => boolean,
+    { isTimeUp }: { isTimeUp: boolean },
+  ): boolean {
+    let keptAny = false;
     for (const lease of [...leases]) {
       if (isTimeUp) lease.abortFollowers();
-      if (isLeftToAdopter(lease) && !mayStay(lease)) continue;
-      // Abort before calling `mayStay` below, because only aborting reveals whether a run follows the signal.
+      if (isLeftToAdopter(lease) && !shouldKeep(lease)) continue;
+      // Abort before calling `shouldKeep` below, because only aborting reveals whether a run follows the signal.
       if (isTimeUp || !lease.storesResult) lease.askToStop();
-      if (mayStay(lease)) {
-        staysAny = true;
+      if (shouldKeep(lease)) {
+        keptAny = true;
       } else {
         // The holder must stop relying on the lease before the release is sent.
         lease.revoke({ isClosing: true });
         release(lease);
       }
     }
-    return staysAny;
+    return keptAny;
   }
 
   const letFinish = () =>
-    keepOnly((lease) => lease.openWork > 0 || lease.followers.size > 0, { isTimeUp: false });
+    releaseExcept((lease) => lease.openWork > 0 || lease.followers.size > 0, { isTimeUp: false });
   // Closing an earlier client may have exhausted `until`, so the deadline can pass before a callback is even asked to
   // stop. Such a callback still gets CLEAN_UP_MS.
   const cleansUp = (lease: LeaseState) =>
     lease.storesResult || (lease.openWork > 0 && clock.now() < started + CLEAN_UP_MS);
-  const letCleanUp = () => keepOnly((lease) => cleansUp(lease) || isWriting(lease), { isTimeUp: true });
+  const letCleanUp = () => releaseExcept((lease) => cleansUp(lease) || isWriting(lease), { isTimeUp: true });
   letFinish();
   // Let in-flight calls settle: canceled waits leave their queues, and received grants become leases.
   await sleep(clock, POLL_MS);
   await waitWhile(clock, finishBy, letFinish);
   const finishedAt = clock.now();
   await waitWhile(clock, () => finishedAt + CLEAN_UP_MS, letCleanUp);
-  keepOnly(isWriting, { isTimeUp: true });
+  releaseExcept(isWriting, { isTimeUp: true });
   // Allow a round trip for the release, even if a callback ran until the deadline.
-  return () => Math.max(finishBy(), finishedAt + LEAVE_MS);
+  return () => Math.max(finishBy(), finishedAt + RELEASE_WAIT_MS);
 }
 
-export async function waitWhile(clock: Clock, end: Moment, condition: () => boolean): Promise<void> {
+export async function waitWhile(clock: Clock, end: GetDeadline, condition: () => boolean): Promise<void> {
   while (clock.now() < end() && condition()) await sleep(clock, POLL_MS);
 }
 

@@ -1,7 +1,7 @@
 import { type Clock, randomFraction } from "../clock.ts";
 
 /**
- * A subscribed waiter polls only to keep its place and catch missed notifications. The interval is 5 s per
+ * A subscribed waiter polls only to keep its position and catch missed notifications. The interval is 5 s per
  * position up to 30 s (sixth in line), then keeps growing by 1 s per position because every poll is billed.
  * It's capped at 100 s because the server may delete a queue that's idle for two minutes.
  */
@@ -11,7 +11,7 @@ const FRONT = FRONT_HEARTBEAT_MS / HEARTBEAT_MS;
 const FAR_HEARTBEAT_MS = 1000;
 const MAX_HEARTBEAT_MS = 100_000;
 /** When a lease ends, successive waiters stagger their polls by this fraction of the claim window. */
-const STAGGER_SHARE = 1 / 20;
+const STAGGER_FRACTION = 1 / 20;
 /** The stagger grows with queue position, doubling at this one. */
 const STAGGER_DOUBLES_AT = 20;
 /**
@@ -19,7 +19,7 @@ const STAGGER_DOUBLES_AT = 20;
  * progress.
  */
 const PER_POSITION_MS = 40;
-const PATIENT = { firstMs: PER_POSITION_MS, growth: 1.5 };
+const NORMAL = { firstMs: PER_POSITION_MS, growth: 1.5 };
 /** A lock's first waiter polls faster because only it can acquire the lock. */
 const EAGER = { firstMs: 30, growth: 1.2 };
 
@@ -27,7 +27,7 @@ const EAGER = { firstMs: 30, growth: 1.2 };
  * If the lock is free and a waiter moved up this many positions between polls, the server is skipping dead waiters, one
  * batch per request.
  */
-const SKIPPED_AT_ONCE = 100;
+const SKIPPED_PER_BATCH = 100;
 
 export interface QueueState {
   /** 1-based. A faulty server may return 0, which must not cause a busy loop. */
@@ -35,7 +35,7 @@ export interface QueueState {
   readonly freeInMs: number;
 }
 
-export interface Pace {
+export interface PollSchedule {
   /** Milliseconds until the next poll, given the latest result. */
   next(state: QueueState): number;
 }
@@ -45,11 +45,14 @@ export interface Pace {
  * notified on reaching the front. In case the waiters ahead died with the holder, they also poll at staggered
  * times, at most one TTL plus half a claim window after the lease ends.
  */
-export function wokenPace(clock: Clock, { claimMs, ttlMs }: { claimMs: number; ttlMs: number }): Pace {
+export function notifiedSchedule(
+  clock: Clock,
+  { claimMs, ttlMs }: { claimMs: number; ttlMs: number },
+): PollSchedule {
   return {
     next: ({ position, freeInMs }) => {
       const ahead = Math.max(position - 1, 0);
-      const staggerMs = ahead * claimMs * STAGGER_SHARE * (1 + ahead / STAGGER_DOUBLES_AT);
+      const staggerMs = ahead * claimMs * STAGGER_FRACTION * (1 + ahead / STAGGER_DOUBLES_AT);
       const lateMs = Math.min(staggerMs, (ttlMs + claimMs / 2) / MAX_JITTER) * jitter(clock);
       return Math.min(freeInMs + 1 + lateMs, heartbeatMs(position) * (0.75 + randomFraction(clock) / 4));
     },
@@ -68,29 +71,29 @@ function heartbeatMs(position: number): number {
 }
 
 /** Minimum delay after a failed poll, even if the lock should be free by now. */
-const MIN_UNANSWERED_MS = 200;
+const MIN_FAILED_POLL_DELAY_MS = 200;
 
 /** Assumed state after a failed poll. The next poll must arrive before the server deletes the queue. */
-export function unanswered(state: QueueState): QueueState {
-  const freeInMs = Math.max(state.freeInMs, MIN_UNANSWERED_MS);
+export function afterFailedPoll(state: QueueState): QueueState {
+  const freeInMs = Math.max(state.freeInMs, MIN_FAILED_POLL_DELAY_MS);
   return { ...state, position: Math.min(state.position, FRONT), freeInMs };
 }
 
 /** Typical upper and lower bounds on the time to advance one queue position. */
-const USUAL_MOVE_MS = 150;
+const TYPICAL_MOVE_MS = 150;
 const FASTEST_MOVE_MS = 10;
 
 /**
  * How long to wait for a notification before polling for a grant published before the stream opened. The
- * stream opens `deafMs` after the waiter joins the queue. The delay scales with queue position, so most
+ * stream opens `subscribeLagMs` after the waiter joins the queue. The delay scales with queue position, so most
  * waiters are notified first and never poll. A waiter that may already have been granted the lock polls
  * within half a claim window of joining. For the rest, the poll only detects dead waiters ahead. If one
  * release can admit multiple waiters, pass position 1 for each.
  */
-export function unheardMs(claimMs: number, position: number, deafMs: number): number {
-  const mayHaveIt = (position - 1) * FASTEST_MOVE_MS <= deafMs;
-  const longestMs = mayHaveIt ? claimMs / 2 : claimMs * 0.75;
-  return Math.max(Math.min((position - 1) * USUAL_MOVE_MS, longestMs) - deafMs, 0);
+export function catchUpDelayMs(claimMs: number, position: number, subscribeLagMs: number): number {
+  const mayBeGranted = (position - 1) * FASTEST_MOVE_MS <= subscribeLagMs;
+  const longestMs = mayBeGranted ? claimMs / 2 : claimMs * 0.75;
+  return Math.max(Math.min((position - 1) * TYPICAL_MOVE_MS, longestMs) - subscribeLagMs, 0);
 }
 
 /**
@@ -98,13 +101,13 @@ export function unheardMs(claimMs: number, position: number, deafMs: number): nu
  * the position is unchanged. Delays are capped at half a claim window (before jitter) so grants are found in
  * time. The first waiter also polls when the current lease ends, and faster if `eager` is set (for locks).
  */
-export function pollingPace(clock: Clock, claimMs: number, eager: boolean): Pace {
+export function pollingSchedule(clock: Clock, claimMs: number, eager: boolean): PollSchedule {
   let last = Number.POSITIVE_INFINITY;
   let factor = 1;
   return {
     next({ position, freeInMs }) {
-      const isSkipping = freeInMs === 0 && Number.isFinite(last) && last - position >= SKIPPED_AT_ONCE;
-      const { firstMs, growth } = eager && position <= 1 ? EAGER : PATIENT;
+      const isSkipping = freeInMs === 0 && Number.isFinite(last) && last - position >= SKIPPED_PER_BATCH;
+      const { firstMs, growth } = eager && position <= 1 ? EAGER : NORMAL;
       factor = position < last ? 1 : factor * growth;
       last = position;
       if (isSkipping) return 1;

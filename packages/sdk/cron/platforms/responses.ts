@@ -14,7 +14,7 @@ const REASONS = {
 const NO_STORE = { "cache-control": "no-store" };
 
 /** Fallback retry delay. */
-const UNKNOWN_MS = 30_000;
+const DEFAULT_RETRY_AFTER_MS = 30_000;
 
 /**
  * Converts an outcome to a response for schedulers that call a URL and retry on errors, such as QStash or Cloud
@@ -31,26 +31,26 @@ const UNKNOWN_MS = 30_000;
  * - 500: `failed` or `gave-up`. The body omits the error, which may contain secrets.
  */
 export function answerFor(outcome: Outcome<unknown>): Response {
-  return answerWithAdvice(outcome, REASONS.succeeded);
+  return responseWithAdvice(outcome, REASONS.succeeded);
 }
 
 /** `answerFor` with a custom 409 message, because the way to run a job manually depends on the platform. */
-export function answerWithAdvice(outcome: Outcome<unknown>, advice: string): Response {
+export function responseWithAdvice(outcome: Outcome<unknown>, advice: string): Response {
   if (outcome.outcome === "ran" && isResponse(outcome.result)) return outcome.result;
   if ("error" in outcome && outcome.error instanceof FailedResponse) return outcome.error.response;
   const { job, occurrence } = outcome;
   const why = outcome.outcome === "skipped" ? outcome.why : undefined;
   const body = { job, occurrence, outcome: outcome.outcome, ...(why && { why }) };
   if (isDone(outcome))
-    return answerJson(200, { ...body, ...("result" in outcome && asJson(outcome.result)) });
-  if (outcome.outcome !== "skipped") return answerJson(500, body);
+    return jsonResponse(200, { ...body, ...("result" in outcome && asJson(outcome.result)) });
+  if (outcome.outcome !== "skipped") return jsonResponse(500, body);
   if (outcome.why === "succeeded")
-    return answerJson(409, { ...body, lateMs: outcome.lateMs, detail: advice });
-  const seconds = Math.ceil((outcome.retryAfterMs ?? UNKNOWN_MS) / 1000) + 1;
-  return answerJson(503, body, { "retry-after": String(seconds) });
+    return jsonResponse(409, { ...body, lateMs: outcome.lateMs, detail: advice });
+  const seconds = Math.ceil((outcome.retryAfterMs ?? DEFAULT_RETRY_AFTER_MS) / 1000) + 1;
+  return jsonResponse(503, body, { "retry-after": String(seconds) });
 }
 
-export function answerJson(status: number, body: object, headers: Record<string, string> = {}): Response {
+export function jsonResponse(status: number, body: object, headers: Record<string, string> = {}): Response {
   return Response.json(body, { status, headers: { ...NO_STORE, ...headers } });
 }
 
@@ -58,11 +58,11 @@ export function answerJson(status: number, body: object, headers: Record<string,
  * Converts a `HoldfastError` to a response, because frameworks would turn it into an empty 500. Other errors, such as
  * redirects, are meant for the framework.
  */
-export function answerOwnError(job: string, error: unknown): Response {
+export function holdfastErrorResponse(job: string, error: unknown): Response {
   if (!(error instanceof HoldfastError)) throw error;
   console.error(`holdfast: ${job} failed:`, error);
   const { code, message } = error;
-  return answerJson(code === "unavailable" ? 503 : 500, { job, outcome: "error", code, detail: message });
+  return jsonResponse(code === "unavailable" ? 503 : 500, { job, outcome: "error", code, detail: message });
 }
 
 /** The work is done, so an unserializable result must not cause an error response. */
@@ -93,15 +93,15 @@ function asJson(result: unknown): object {
  */
 export function requireDone<O extends Outcome<unknown>>(outcome: O): O {
   if (isDone(outcome)) return outcome;
-  const which = `run ${outcome.occurrence} of job ${JSON.stringify(outcome.job)}`;
+  const subject = `run ${outcome.occurrence} of job ${JSON.stringify(outcome.job)}`;
   if (outcome.outcome === "skipped")
     throw new HoldfastError(
       outcome.why === "succeeded" ? "refused" : "timeout",
-      `${which} is not done: ${REASONS[outcome.why]}`,
+      `${subject} is not done: ${REASONS[outcome.why]}`,
     );
   const error = "error" in outcome ? outcome.error : undefined;
   if (error instanceof Error) throw error;
-  throw new HoldfastError("refused", `${which} failed: ${String(error ?? "no attempts left")}`);
+  throw new HoldfastError("refused", `${subject} failed: ${String(error ?? "no attempts left")}`);
 }
 
 /** Whether the work is done, so the scheduler doesn't need to retry. */

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Clock, systemClock } from "../clock.ts";
-import { pollingPace, unanswered, unheardMs, wokenPace } from "./pace.ts";
+import { afterFailedPoll, catchUpDelayMs, notifiedSchedule, pollingSchedule } from "./poll-schedule.ts";
 
 const whole = fc.oneof(fc.nat({ max: 20 }), fc.nat({ max: 5000 }), fc.nat({ max: Number.MAX_SAFE_INTEGER }));
 /** Any state a server may report, including nonsense such as a waiter at position 0. */
@@ -19,7 +19,7 @@ const DEFAULTS = { claimMs: 2000, ttlMs: 30_000 };
 
 test("with notifications, a thousand waiters behind a renewed lease send about 20 polls per second in total", () => {
   for (const freeInMs of [25_000, 3_600_000]) {
-    const pace = wokenPace(systemClock, DEFAULTS);
+    const pace = notifiedSchedule(systemClock, DEFAULTS);
     const pauses = Array.from({ length: 1000 }, (_, i) => pace.next({ position: i + 1, freeInMs }));
     expect(Math.max(...pauses)).toBeLessThanOrEqual(100_000);
     expect(pauses[0]).toBeLessThanOrEqual(5001);
@@ -31,21 +31,21 @@ test("with notifications, a thousand waiters behind a renewed lease send about 2
 test("with notifications, every waiter polls at most a TTL and half a claim window after the lease", () => {
   fc.assert(
     fc.property(clocks, claims, claims, look, (clock, claimMs, ttlMs, state) => {
-      const pauseMs = wokenPace(clock, { claimMs, ttlMs }).next(state);
+      const pauseMs = notifiedSchedule(clock, { claimMs, ttlMs }).next(state);
       expect(pauseMs).toBeLessThanOrEqual(state.freeInMs + ttlMs + claimMs / 2 + 2);
     }),
   );
 });
 
 test("a waiter whose poll got no answer polls again before the server deletes the queue", () => {
-  const state = unanswered({ position: 500, freeInMs: 3_600_000 });
-  expect(wokenPace(systemClock, DEFAULTS).next(state)).toBeLessThanOrEqual(30_000);
+  const state = afterFailedPoll({ position: 500, freeInMs: 3_600_000 });
+  expect(notifiedSchedule(systemClock, DEFAULTS).next(state)).toBeLessThanOrEqual(30_000);
 });
 
 test("without notifications, a waiter polls at least every half claim window, +25 %, and the first one when the lease ends", () => {
   fc.assert(
     fc.property(clocks, claims, fc.boolean(), fc.array(look), (clock, claimMs, eager, looks) => {
-      const pace = pollingPace(clock, claimMs, eager);
+      const pace = pollingSchedule(clock, claimMs, eager);
       for (const seen of looks) {
         const pauseMs = pace.next(seen);
         expect(pauseMs).toBeGreaterThanOrEqual(1);
@@ -67,14 +67,14 @@ test("a waiter without notifications polls less and less often, until its positi
       fc.nat({ max: 20 }),
       (clock, claimMs, eager, position, times) => {
         const freeInMs = Number.POSITIVE_INFINITY;
-        const pace = pollingPace(clock, claimMs, eager);
+        const pace = pollingSchedule(clock, claimMs, eager);
         const pauses = Array.from({ length: times + 2 }, () =>
           pace.next({ position: position + 1, freeInMs }),
         );
         const [first = 0, second = 0] = pauses;
         expect(pauses).toEqual([...pauses].sort((a, b) => a - b));
         expect(second > first || second >= (claimMs / 2) * 0.75).toBe(true);
-        const fresh = pollingPace(clock, claimMs, eager).next({ position, freeInMs });
+        const fresh = pollingSchedule(clock, claimMs, eager).next({ position, freeInMs });
         expect(pace.next({ position, freeInMs })).toBe(fresh);
       },
     ),
@@ -85,11 +85,11 @@ test("after its stream opened, a waiter polls within its claim window, and soone
   const deaf = fc.double({ min: 0, max: 1e6, noNaN: true });
   fc.assert(
     fc.property(claims, whole, deaf, (claimMs, position, deafMs) => {
-      const pauseMs = unheardMs(claimMs, position, deafMs);
+      const pauseMs = catchUpDelayMs(claimMs, position, deafMs);
       expect(pauseMs).toBeGreaterThanOrEqual(0);
       expect(pauseMs).toBeLessThan(claimMs);
-      expect(unheardMs(claimMs, 1, deafMs)).toBe(0);
-      expect(unheardMs(claimMs, position + 1, deafMs)).toBeGreaterThanOrEqual(pauseMs);
+      expect(catchUpDelayMs(claimMs, 1, deafMs)).toBe(0);
+      expect(catchUpDelayMs(claimMs, position + 1, deafMs)).toBeGreaterThanOrEqual(pauseMs);
       // The waiter may have reached the front before its stream opened.
       if (position <= deafMs / 10) expect(pauseMs).toBeLessThanOrEqual(Math.max(claimMs / 2 - deafMs, 0));
     }),
