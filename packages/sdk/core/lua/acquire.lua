@@ -30,5 +30,5 @@ local Notifications = require('locks.notifications')
 local granted = FastPath.acquire(unpack(ARGV))
 if granted then return granted end
 
-local reply, refusal = Acquire.run(unpack(ARGV))
-return refusal or Notifications.mark_if_muted(reply)
+local reply, rejection = Acquire.run(unpack(ARGV))
+return rejection or Notifications.mark_if_muted(reply)

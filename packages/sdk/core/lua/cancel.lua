@@ -33,8 +33,8 @@ end
 Limits.divide(Lock.count())
 for i = 1, Lock.count() do
   local request = request_at(i)
-  local lock, refusal = Lock.read(Lock.keys(i), request.kind, request.capacity)
-  if Lock.is_newer(refusal) then return refusal end
+  local lock, rejection = Lock.read(Lock.keys(i), request.kind, request.capacity)
+  if Lock.is_newer(rejection) then return rejection end
   -- A lock with no record has no lease. Create a record only if an acquire must be blocked.
   local may_still_acquire = request.kind ~= nil
   if lock and (may_still_acquire or not lock.is_new) then cancel(lock, request.waiter) end

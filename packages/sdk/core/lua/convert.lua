@@ -49,8 +49,8 @@ local function convert(lock)
   return converted(holder)
 end
 
-local lock, refusal = Lock.read(Lock.keys(1))
-if not lock then return refusal end
+local lock, rejection = Lock.read(Lock.keys(1))
+if not lock then return rejection end
 Handover.expire(lock)
 local reply = convert(lock)
 Handover.promote(lock)

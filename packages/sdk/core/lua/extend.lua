@@ -51,12 +51,12 @@ end
 Limits.divide(Lock.count())
 local reply = {}
 for i = 1, Lock.count() do
-  local lock, refusal = Lock.read(Lock.keys(i))
+  local lock, rejection = Lock.read(Lock.keys(i))
   if lock then
     Handover.catch_up(lock)
     reply[i] = extend(lock, lease_at(i))
     Commit.run(lock)
-  elseif Lock.is_newer(refusal) then
+  elseif Lock.is_newer(rejection) then
     reply[i] = UNREADABLE
   else
     reply[i] = NOT_HELD

@@ -52,8 +52,8 @@ local function break_leases(lock)
   return true
 end
 
-local lock, refusal = Lock.read(Lock.keys(1))
-if not lock then return refusal end
+local lock, rejection = Lock.read(Lock.keys(1))
+if not lock then return rejection end
 local record = lock.record
 if Recent.has(record.broken, mark_if_broken) then return 1 end
 if Recent.has(record.broken, mark_if_none) then return 0 end

@@ -77,8 +77,8 @@ local function count_waiters(lock)
 end
 
 local function inspect(keys)
-  local lock, refusal = Lock.read(keys)
-  if not lock then return refusal end
+  local lock, rejection = Lock.read(keys)
+  if not lock then return rejection end
   local record = lock.record
   Handover.catch_up(lock)
   Commit.run(lock)

@@ -75,8 +75,8 @@ local function keep_alive(latch)
   redis.call('PEXPIRE', key, math.max(ttl_ms, latch.ttl_ms))
 end
 
-local latch, refusal = read_latch()
-if not latch then return refusal end
+local latch, rejection = read_latch()
+if not latch then return rejection end
 if latch.count ~= count then return { 'kind', 'latch', latch.count } end
 
 if attempt == '' then

@@ -27,8 +27,8 @@ Limits.divide(Lock.count())
 local reply = {}
 for i = 1, Lock.count() do
   local lease = { attempt = attempt, owner = owner, fence = tonumber(fences[i]) }
-  local lock, refusal = Lock.read(Lock.keys(i))
-  if Lock.is_newer(refusal) then return refusal end
+  local lock, rejection = Lock.read(Lock.keys(i))
+  if Lock.is_newer(rejection) then return rejection end
   if lock and Release.run(lock, lease) then
     reply[i] = 1
   else

@@ -19,8 +19,8 @@ local kind, capacity, call_id = ARGV[1], tonumber(ARGV[2]), ARGV[3]
 -- The call ID is stored in `record.broken`. No attempt ID starts with "=".
 local call_mark = '=' .. call_id
 
-local lock, refusal = Lock.read_as(Lock.keys(1), kind, capacity)
-if not lock then return refusal end
+local lock, rejection = Lock.read_as(Lock.keys(1), kind, capacity)
+if not lock then return rejection end
 local record = lock.record
 if Recent.has(record.broken, call_mark) then return record.capacity end
 

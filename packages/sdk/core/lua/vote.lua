@@ -78,7 +78,7 @@ local function give_votes(member, locks)
   for _, lock in ipairs(locks) do
     fence = math.max(fence, choose_fence(member, lock))
   end
-  Membership.note_fence(member, fence)
+  Membership.record_fence(member, fence)
   local reply = { member.epoch, 'granted', candidate.ttl_ms, candidate.owner, Clock.now() }
   for _, lock in ipairs(locks) do
     Holders.grant(lock, candidate, candidate.ttl_ms, fence)
@@ -111,8 +111,8 @@ end
 Limits.divide(Lock.count())
 local locks = {}
 for i = 1, Lock.count() do
-  local lock, refusal = Lock.read_as(Lock.keys(i), 'mutex', 1)
-  if not lock then return refusal end
+  local lock, rejection = Lock.read_as(Lock.keys(i), 'mutex', 1)
+  if not lock then return rejection end
   Handover.catch_up(lock)
   -- An unused name must not become a mutex unless it's acquired.
   if not lock.was_unused then Commit.run(lock) end

@@ -47,8 +47,8 @@ local function end_attempt(lock)
 end
 
 local function withdraw(keys)
-  local lock, refusal = Lock.read(keys, 'mutex', 1)
-  if Lock.is_newer(refusal) then return UNREADABLE end
+  local lock, rejection = Lock.read(keys, 'mutex', 1)
+  if Lock.is_newer(rejection) then return UNREADABLE end
   if not lock then return HAD_NO_VOTE end
   local result
   if scope == 'final' then

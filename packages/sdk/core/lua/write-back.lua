@@ -35,7 +35,7 @@ for i = 1, Lock.count() do
 end
 
 for _, vote in ipairs(votes) do
-  Membership.note_fence(member, vote.fence)
+  Membership.record_fence(member, vote.fence)
   Holders.raise_fence(vote.lock, vote.holder, vote.fence)
   Save.record(vote.lock)
 end

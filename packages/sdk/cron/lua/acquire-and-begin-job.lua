@@ -20,32 +20,32 @@ local Clock = require('locks.clock')
 local args = Begin.decode_args(unpack(ARGV, 6))
 local would_queue = ARGV[25] == '1'
 
-local call, refusal = Begin.read(args, unpack(KEYS, 6, 9))
-if not call then return { { 'skipped' }, refusal } end
+local call, rejection = Begin.read(args, unpack(KEYS, 6, 9))
+if not call then return { { 'skipped' }, rejection } end
 if Calls.is_over(call.task, args.call_id) then return { { 'skipped' }, { 'stale', Clock.now() } } end
 
-local function ask_on_arrival()
+local function precheck()
   local arrival = Begin.decode_args(unpack(ARGV, 6))
   -- "running" and "busy" aren't final yet, because only the lock reveals whether another run is alive.
   arrival.final_if_running, arrival.final_if_busy = false, false
   -- Enforce the minimum time between starts on arrival only if the call would queue. Such a call could
   -- otherwise just wait out that time.
   if not would_queue then arrival.lock_at_least_ms = 0 end
-  return Begin.answer({ args = arrival, task = call.task, job = call.job })
+  return Begin.reply({ args = arrival, task = call.task, job = call.job })
 end
 
 local function begin(fence)
   args.fence, args.is_with_grant = fence, true
-  return Begin.answer(call)
+  return Begin.reply(call)
 end
 
-local answer = ask_on_arrival()
-if answer[1] ~= 'running' and answer[1] ~= 'busy' then return { { 'skipped' }, answer } end
+local early_reply = precheck()
+if early_reply[1] ~= 'running' and early_reply[1] ~= 'busy' then return { { 'skipped' }, early_reply } end
 
-local function answer_if_busy()
-  return answer
+local function reply_if_busy()
+  return early_reply
 end
 
 local reply = AcquireWith.fast(begin)
 if reply then return reply end
-return AcquireWith.general(begin, answer_if_busy)
+return AcquireWith.general(begin, reply_if_busy)

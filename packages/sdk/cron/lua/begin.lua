@@ -21,5 +21,5 @@ local Begin = require('jobs.begin')
 
 local args = Begin.decode_args(unpack(ARGV))
 
-local call, refusal = Begin.read(args, unpack(KEYS))
-return refusal or Begin.answer(call)
+local call, rejection = Begin.read(args, unpack(KEYS))
+return rejection or Begin.reply(call)

@@ -18,15 +18,15 @@ local Release = require('locks.release')
 local lease = { attempt = ARGV[1], owner = ARGV[2], fence = tonumber(ARGV[3]) }
 local args = Finish.decode_args(unpack(ARGV, 4))
 
-local answer = Finish.run(args, unpack(KEYS, 6))[1]
+local finish_status = Finish.run(args, unpack(KEYS, 6))[1]
 
 local mutex = FastPath.find_own(lease)
 if mutex then
   FastPath.release(mutex)
-  return { 1, answer }
+  return { 1, finish_status }
 end
 
 -- nil if the key does not hold a lock that this version can read.
 local lock = Lock.read(Lock.keys(1))
 local is_released = lock ~= nil and Release.run(lock, lease)
-return Notifications.mark_if_muted({ Form.flag(is_released), answer })
+return Notifications.mark_if_muted({ Form.flag(is_released), finish_status })

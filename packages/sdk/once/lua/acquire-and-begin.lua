@@ -43,7 +43,7 @@ local function describe_result()
 end
 
 -- Returns the outcome shared only with waiters, or nil.
-local function find_shared_answer()
+local function find_shared_reply()
   if Task.has_shared_result(task) then
     if Task.has_other_fingerprint(task, args.fingerprint) then return nil end
     return describe_result()
@@ -54,14 +54,14 @@ local function find_shared_answer()
 end
 
 -- Returns the stored outcome for this call, or nil if the call needs the lock.
-local function find_answer()
+local function find_reply()
   -- A retried request proceeds to the acquire, which returns its lease if still held.
   if Task.is_running_for(task, args.call_id) then return nil end
   if Task.has_other_fingerprint(task, args.fingerprint) and not Task.is_free(task) then
     return { 'mismatch' }
   end
   if task.state == 'succeeded' then return describe_result() end
-  if has_awaited_attempt_ended() then return find_shared_answer() end
+  if has_awaited_attempt_ended() then return find_shared_reply() end
   return nil
 end
 
@@ -96,8 +96,8 @@ local function begin(fence)
   return { 'began', Clock.now(), attempt.attempts, attempt.interrupted }
 end
 
-local answer = find_answer()
-if answer then return { { 'skipped' }, answer } end
+local early_reply = find_reply()
+if early_reply then return { { 'skipped' }, early_reply } end
 
 local reply = AcquireWith.fast(begin)
 if reply then return reply end

@@ -48,14 +48,14 @@ local function refuse_as_exhausted()
   return { 'exhausted', now, task.attempts, task.error or '' }
 end
 
-local function answer_without_lease()
+local function reply_without_lease()
   if args.held_for_task then return { 'running', now, now + args.lock_at_most_ms } end
   if task.state ~= 'running' and has_no_attempt_left() then return refuse_as_exhausted() end
   if args.final_if_busy then return { 'busy', now, now + args.lock_at_most_ms } end
   return { 'busy', now, '' }
 end
 
-local function answer_under_lease()
+local function reply_with_lease()
   if not Task.is_later_attempt(args, task) then return { 'stale', now } end
   if task.state == 'running' then
     -- The previous attempt crashed and has no error to share.
@@ -79,5 +79,5 @@ end
 local is_repetition = task.state == 'running' and Task.is_same_attempt(args, task)
 if is_repetition then return report_start(task) end
 if may_still_run() then return { 'running', now, task.deadline } end
-if args.fence == 0 then return answer_without_lease() end
-return answer_under_lease()
+if args.fence == 0 then return reply_without_lease() end
+return reply_with_lease()

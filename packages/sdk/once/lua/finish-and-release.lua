@@ -1,7 +1,7 @@
 -- Records a `once` attempt's outcome, releases its lease, and notifies waiters.
 --
 -- KEYS  the five lock keys, then the task
--- ARGV  see `lease`, `ending`, and `channel`
+-- ARGV  see `lease`, `outcome`, and `channel`
 -- reply {1 if the lease was released, now or by an earlier execution, else 0; answer}, where the answer is
 --         "recorded"
 --         | "stale": a later attempt started, or another one succeeded
@@ -20,7 +20,7 @@ local Task = require('runs.task')
 
 local task_key = KEYS[6]
 local lease = { attempt = ARGV[1], owner = ARGV[2], fence = tonumber(ARGV[3]) }
-local ending = {
+local outcome = {
   fence = lease.fence,
   round = 1,
   -- "succeeded", "failed" or "abandoned".
@@ -39,7 +39,7 @@ local channel = ARGV[12]
 -- Attempts only start under this lock, so no later one exists and the record doesn't need to be read.
 local function record_as_holder()
   local running_task = { key = task_key, state = 'running' }
-  Task.record_ending(running_task, ending)
+  Task.record_outcome(running_task, outcome)
 end
 
 local mutex = FastPath.find_own(lease)
@@ -59,20 +59,20 @@ end
 local function record_unless_stale()
   local task = Task.read(task_key)
   if not task then return 'newer' end
-  local verdict = Task.judge_ending(task, ending)
-  if verdict == 'stale' then return 'stale' end
-  if verdict == 'new' then Task.record_ending(task, ending) end
+  local status = Task.classify_outcome(task, outcome)
+  if status == 'stale' then return 'stale' end
+  if status == 'new' then Task.record_outcome(task, outcome) end
   return 'recorded'
 end
 
 -- nil if the key does not hold a lock that this version can read.
 local lock = Lock.read(Lock.keys(1))
-local answer = 'recorded'
+local finish_status = 'recorded'
 if lock and is_held(lock) then
   record_as_holder()
 else
-  answer = record_unless_stale()
+  finish_status = record_unless_stale()
 end
 local is_released = lock ~= nil and Release.run(lock, lease)
 Once.notify_waiters(channel)
-return Notifications.mark_if_muted({ Form.flag(is_released), answer })
+return Notifications.mark_if_muted({ Form.flag(is_released), finish_status })

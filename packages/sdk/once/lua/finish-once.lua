@@ -2,7 +2,7 @@
 -- piggyback on the lock release; otherwise, finish-and-release.lua is used.
 --
 -- KEYS  1 the task
--- ARGV  see `ending` and the two locals below it
+-- ARGV  see `outcome` and the two locals below it
 -- reply same as finish.lua, the equivalent for jobs
 --
 -- Atomic so that an attempt can't overwrite a later one.
@@ -11,7 +11,7 @@ local Clock = require('locks.clock')
 local Once = require('once.once')
 local Task = require('runs.task')
 
-local ending = {
+local outcome = {
   fence = tonumber(ARGV[1]),
   round = tonumber(ARGV[2]),
   -- "succeeded", "failed", "abandoned" or "withdrawn".
@@ -28,20 +28,20 @@ local channel = ARGV[10]
 local now = Clock.now()
 local task = Task.read(KEYS[1])
 if not task then return { 'newer', now } end
-local verdict = Task.judge_ending(task, ending)
-if verdict == 'stale' then return { 'stale', now } end
-if verdict == 'ignored' then return { 'recorded', now } end
-if ending.state == 'withdrawn' then
-  Task.record_withdrawal(task, ending, Task.running_ttl_ms(ending.keep_ms, lock_at_most_ms))
+local status = Task.classify_outcome(task, outcome)
+if status == 'stale' then return { 'stale', now } end
+if status == 'ignored' then return { 'recorded', now } end
+if outcome.state == 'withdrawn' then
+  Task.record_withdrawal(task, outcome, Task.running_ttl_ms(outcome.keep_ms, lock_at_most_ms))
   return { 'recorded', now }
 end
 
-ending.ended_at = task.ended_at
-if verdict == 'new' then
-  ending.ended_at = now
+outcome.ended_at = task.ended_at
+if status == 'new' then
+  outcome.ended_at = now
   -- The attempt counts even if its start request hasn't arrived.
-  ending.attempts = math.max(task.attempts, 1)
-  Task.record_ending(task, ending)
+  outcome.attempts = math.max(task.attempts, 1)
+  Task.record_outcome(task, outcome)
 end
 Once.notify_waiters(channel)
-return { 'recorded', ending.ended_at }
+return { 'recorded', outcome.ended_at }

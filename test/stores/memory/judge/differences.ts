@@ -58,11 +58,11 @@ export async function finishBatches({ server }: Sides, name: string, waiters: nu
 
 // 3. Detecting absent waiters. The memory store knows which leases are reservations and which waiters are subscribed or
 //    polling. The scripts infer this, and after a missed reservation they only grant the lock to a waiter that polls (a
-//    roll call). After a lease expires, the test therefore has the first live waiter send the next request, as in real
+//    liveness check). After a lease expires, the test therefore has the first live waiter send the next request, as in real
 //    use. Both stores must then skip the same dead waiters on a mutex. Ambiguous waiters are canceled before the clock
 //    advances.
 //
-// As a result, roll calls aren't compared for frozen waiters, which have an open stream but never respond. The memory
+// As a result, liveness checks aren't compared for frozen waiters, which have an open stream but never respond. The memory
 // store waits one claim window per frozen waiter, while the scripts wait 3/4 of a window per frozen client. The
 // simulation covers frozen clients.
 

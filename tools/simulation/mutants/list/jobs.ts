@@ -63,7 +63,7 @@ export const JOBS: Mistakes = {
     },
     "result-lost": {
       what: "The result is not stored.",
-      find: "    result = ending.result,",
+      find: "    result = outcome.result,",
       replace: "    result = '',",
       primitive: "once",
       seed: 1,
@@ -72,7 +72,7 @@ export const JOBS: Mistakes = {
       what: "A success is written in two steps, and the script may be stopped between them.",
       find: "  Task.write(task, changes)\n",
       replace:
-        "  Task.write(task, { state = ending.state, fence = ending.fence, round = ending.round, ended_at = 1, result = '', result_stored = 1 })\n  Task.write(task, changes)\n",
+        "  Task.write(task, { state = outcome.state, fence = outcome.fence, round = outcome.round, ended_at = 1, result = '', result_stored = 1 })\n  Task.write(task, changes)\n",
       primitive: "cron",
       seed: 1,
     },
@@ -132,8 +132,8 @@ export const JOBS: Mistakes = {
   "cron/lua/acquire-and-begin-job.lua": {
     "duplicate-takes-lock": {
       what: "A delivery takes the lock although its occurrence has succeeded.",
-      find: "if answer[1] ~= 'running' and answer[1] ~= 'busy' then",
-      replace: "if answer[1] == 'soon' or answer[1] == 'exhausted' then",
+      find: "if early_reply[1] ~= 'running' and early_reply[1] ~= 'busy' then",
+      replace: "if early_reply[1] == 'soon' or early_reply[1] == 'exhausted' then",
       primitive: "cron",
       seed: 1,
     },

@@ -187,7 +187,7 @@ export const PROMISES: Mistakes = {
   "core/lua/lib/handover.lua": {
     "a-reservation-for-each-dead-waiter": {
       what: "Each waiter that died with the holder costs a claim window.",
-      find: "    RollCall.consider(lock.record, holder)\n",
+      find: "    Liveness.consider(lock.record, holder)\n",
       replace: "",
       primitive: "mutex",
       scene: "crowd",

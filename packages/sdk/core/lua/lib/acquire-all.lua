@@ -26,8 +26,8 @@ function AcquireAll.run(count, entry)
   -- Check every lock and choose the token before granting anything.
   local locks, fence = {}, 0
   for i = 1, count do
-    local lock, refusal = Lock.read_as(Lock.keys(i), 'mutex', 1)
-    if not lock then return refusal end
+    local lock, rejection = Lock.read_as(Lock.keys(i), 'mutex', 1)
+    if not lock then return rejection end
     Handover.catch_up(lock)
     -- Save catch_up's changes for other waiters even if this request is rejected. However, an unused name
     -- must not become a mutex unless it's acquired.

@@ -19,8 +19,8 @@ end
 -- Like AcquireWith.fast, for the general path. If the lock isn't acquired, the work's result comes from
 -- `on_busy`, or is {} if that's omitted.
 function AcquireWith.general(on_grant, on_busy)
-  local reply, refusal = Acquire.run(unpack(ARGV, 1, 5))
-  if refusal then return refusal end
+  local reply, rejection = Acquire.run(unpack(ARGV, 1, 5))
+  if rejection then return rejection end
   if reply[1] == 'granted' then return Notifications.mark_if_muted({ reply, on_grant(reply[2]) }) end
   return Notifications.mark_if_muted({ reply, on_busy and on_busy() or {} })
 end

@@ -36,9 +36,9 @@ local function granted(holder)
   return { 'granted', holder.fence, holder.expires_at - Clock.now(), holder.owner, Clock.now() }
 end
 
--- `place`: the caller's position if it is queued, otherwise the number of waiters.
-local function busy(lock, status, place)
-  return { status, Holders.free_in(lock), Holders.last_granted_ago(lock.record), place, Clock.now() }
+-- `position`: the caller's position if it is queued, otherwise the number of waiters.
+local function busy(lock, status, position)
+  return { status, Holders.free_in(lock), Holders.last_granted_ago(lock.record), position, Clock.now() }
 end
 
 -- The attempt already holds the lock, either through a reservation or because this request is a retry.
@@ -98,8 +98,8 @@ end
 -- and a rejection reply if this version can't read the record.
 function Acquire.run(...)
   local request = decode_request(...)
-  local lock, refusal = Lock.read(Lock.keys(1), request.kind, request.capacity)
-  if not lock then return nil, refusal end
+  local lock, rejection = Lock.read(Lock.keys(1), request.kind, request.capacity)
+  if not lock then return nil, rejection end
   if lock.record.kind ~= request.kind then return Lock.mismatch(lock) end
   lock.caller = request.waiter
   Handover.expire(lock)

@@ -23,7 +23,7 @@ local function has_cancellations(record)
 end
 
 -- Marks the record as having an active cancellation. Returns the cancellation's TTL.
-local function note_cancellation(record)
+local function record_cancellation(record)
   -- If all earlier cancellations have expired, so has the legacy clients' cancellation set.
   if not has_cancellations(record) then record.has_cancelled_set = false end
   -- Rounded up to a whole second: see legacy.lua.
@@ -33,7 +33,7 @@ end
 
 function Attempts.cancel(lock, attempt)
   local record = lock.record
-  local ttl_ms = note_cancellation(record)
+  local ttl_ms = record_cancellation(record)
   redis.call('SET', cancellation_key(lock, attempt), '1', 'PX', Form.digits(ttl_ms))
   if record.first then
     local entry = Form.digits(record.cancelled_until) .. ':' .. attempt
@@ -43,7 +43,7 @@ end
 
 -- Like Attempts.cancel, for an attempt whose key isn't in KEYS.
 function Attempts.cancel_other(lock, attempt)
-  Legacy.cancel(lock, attempt, note_cancellation(lock.record))
+  Legacy.cancel(lock, attempt, record_cancellation(lock.record))
 end
 
 function Attempts.is_cancelled(lock, attempt)

@@ -168,7 +168,7 @@ end
 -- Milliseconds until a waiter could acquire without a release, when the lock-delay ends or a lease expires.
 function Holders.free_in(lock)
   local record, now = lock.record, Clock.now()
-  -- If work is unfinished or a roll call is running, a waiter should poll now.
+  -- If work is unfinished or a liveness check is running, a waiter should poll now.
   if lock.is_unfinished or record.roll_call_since > 0 then return 0 end
   if Holders.is_closed(record) then return record.closed_until - now end
   -- Ignore expired leases still in the overflow, or waiters would poll immediately for nothing.

@@ -15,7 +15,7 @@ local function count_as_last(record, ticket)
 end
 
 -- Handles a poll from a waiter behind the first. Returns its position.
-local function keep_place(lock, ticket)
+local function keep_position(lock, ticket)
   local record = lock.record
   -- The script that added this waiter may have been interrupted before saving the record.
   record.last_ticket = math.max(record.last_ticket, math.floor(ticket))
@@ -36,7 +36,7 @@ local function return_to_front(lock, waiter, ticket)
   -- deleted first. Some may belong to waiters this script just served. Save their grants before deleting, or
   -- an interruption would lose both their positions and their grants.
   Save.record(lock)
-  Queue.delete_leftovers(lock, first.ticket)
+  Queue.delete_stale_entries(lock, first.ticket)
   redis.call('ZADD', lock.keys.queue, Form.digits(first.ticket), first.entry)
   record.waiters_behind = record.waiters_behind + 1
   -- The returning waiter moves into the record. Its sorted set entry is deleted after the commit.
@@ -47,7 +47,7 @@ local function return_to_front(lock, waiter, ticket)
 end
 
 -- Restores the ticket of a skipped waiter that polled again. Returns its position.
-local function return_to_place(lock, waiter, ticket)
+local function restore_position(lock, waiter, ticket)
   if ticket > lock.record.first.ticket then return return_behind_first(lock, waiter, ticket) end
   return return_to_front(lock, waiter, ticket)
 end
@@ -67,9 +67,9 @@ function Join.queue(lock, waiter)
   local is_added = Queue.add(lock, 'NX', Form.digits(new_ticket), waiter.entry) == 1
   if is_added then return count_as_last(record, new_ticket) end
   local score = Queue.score(lock, waiter)
-  if Queue.is_behind_first(record, score) then return keep_place(lock, score) end
+  if Queue.is_behind_first(record, score) then return keep_position(lock, score) end
   local was_skipped = score < 0
-  if was_skipped then return return_to_place(lock, waiter, math.floor(-score)) end
+  if was_skipped then return restore_position(lock, waiter, math.floor(-score)) end
   -- The entry is stale and holds no position, so the waiter joins at the end.
   redis.call('ZADD', lock.keys.queue, Form.digits(new_ticket), waiter.entry)
   return count_as_last(record, new_ticket)

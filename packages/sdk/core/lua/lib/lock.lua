@@ -143,8 +143,8 @@ function Lock.read(keys, kind, capacity)
   local text = read_text(keys)
   -- GET returned an error: the key isn't a string.
   if type(text) == 'table' then return nil, not_a_lock(keys) end
-  local lock, refusal = Lock.from_text(keys, text or Record.blank_text(kind or 'unused', capacity or 1))
-  if not lock then return nil, refusal end
+  local lock, rejection = Lock.from_text(keys, text or Record.blank_text(kind or 'unused', capacity or 1))
+  if not lock then return nil, rejection end
   lock.is_new = not text
   lock.was_unused = lock.is_new or lock.record.kind == 'unused'
   if kind and lock.was_unused then
@@ -161,14 +161,14 @@ end
 
 -- Like Lock.read, but also rejects a lock of a different kind.
 function Lock.read_as(keys, kind, capacity)
-  local lock, refusal = Lock.read(keys, kind, capacity)
+  local lock, rejection = Lock.read(keys, kind, capacity)
   if lock and lock.record.kind ~= kind then return nil, Lock.mismatch(lock) end
-  return lock, refusal
+  return lock, rejection
 end
 
 -- Whether Lock.read rejected a newer version's record.
-function Lock.is_newer(refusal)
-  return refusal ~= nil and refusal[1] == 'newer'
+function Lock.is_newer(rejection)
+  return rejection ~= nil and rejection[1] == 'newer'
 end
 
 function Lock.is_caller(lock, waiter)

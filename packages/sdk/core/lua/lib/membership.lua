@@ -120,7 +120,7 @@ function Membership.recovers_in(member)
 end
 
 -- Call before saving the record, for every token the server issues or accepts.
-function Membership.note_fence(member, fence)
+function Membership.record_fence(member, fence)
   if fence <= member.max_fence then return end
   member.max_fence = fence
   Membership.save(member)

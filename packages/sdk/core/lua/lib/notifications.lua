@@ -2,7 +2,7 @@
 --
 --   granted nonce fence time ms   the lock is reserved for the waiter for `ms`, starting at `time`
 --   first nonce ms                poll in `ms` milliseconds
---   first nonce ms deputy         the same, for a waiter that isn't first (watchers.lua)
+--   first nonce ms deputy         the same, for a backup waiter (watchers.lua)
 --
 -- Waiters also poll, so a lost message usually only adds latency. At worst, the waiter misses its reservation
 -- and its client queues a new attempt.
@@ -43,7 +43,7 @@ function Notifications.tell_to_poll(waiter, in_ms)
   return Notifications.publish(waiter.channel, poll_message(waiter, in_ms))
 end
 
-function Notifications.tell_deputy_to_poll(waiter, in_ms)
+function Notifications.tell_backup_to_poll(waiter, in_ms)
   if not waiter.channel then return true end
   return Notifications.publish(waiter.channel, poll_message(waiter, in_ms) .. ' deputy')
 end

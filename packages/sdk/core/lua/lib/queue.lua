@@ -88,7 +88,7 @@ function Queue.set_first(record, waiter)
     return
   end
   record.last_ticket = math.max(record.last_ticket, math.floor(waiter.ticket))
-  -- A new first waiter with a channel hasn't been notified of the roll call yet, so restart its response
+  -- A new first waiter with a channel hasn't been notified of the liveness check yet, so restart its response
   -- window.
   if record.roll_call_since > 0 and waiter.channel then record.roll_call_since = Clock.now() end
 end
@@ -146,7 +146,7 @@ function Queue.skip(lock, waiters)
 end
 
 -- Deletes entries scored from 0 through `ticket`. The record must be saved first.
-function Queue.delete_leftovers(lock, ticket)
+function Queue.delete_stale_entries(lock, ticket)
   redis.call('ZREMRANGEBYSCORE', lock.keys.queue, 0, Form.digits(ticket))
 end
 
@@ -157,12 +157,12 @@ end
 -- Leftovers are harmless and every command is billed, so delete them only when the set has no more waiters,
 -- or when the new first waiter joined in a different second than the previous one. All waiters that joined in
 -- the same second then share at most one deletion.
-local function delete_leftovers_if_due(lock)
+local function delete_stale_entries_if_due(lock)
   local record = lock.record
   if record.waiters_behind == 0 then
-    Queue.delete_leftovers(lock, record.last_ticket)
+    Queue.delete_stale_entries(lock, record.last_ticket)
   elseif second_of(record.first.ticket) ~= second_of(lock.outlook_before.first.ticket) then
-    Queue.delete_leftovers(lock, record.first.ticket)
+    Queue.delete_stale_entries(lock, record.first.ticket)
   end
 end
 
@@ -170,7 +170,7 @@ end
 function Queue.clean_up(lock)
   local key = lock.keys.queue
   if lock.entry_to_delete then redis.call('ZREM', key, lock.entry_to_delete) end
-  if lock.has_new_leftovers then delete_leftovers_if_due(lock) end
+  if lock.has_new_leftovers then delete_stale_entries_if_due(lock) end
   if lock.has_skipped then
     -- Delete skipped waiters that joined more than SKIPPED_MS ago. Their scores range from
     -- -cutoff_ticket to 0.

@@ -20,7 +20,7 @@
 --   first             the first waiter (waiter.lua), or nil
 --   waiters_behind    estimated number of waiters behind it (queue.lua); 0 only if there are none
 --   last_ticket       the latest ticket given to a waiter
---   roll_call_since   when the first waiter's roll call response window started (roll-call.lua), or 0
+--   roll_call_since   when the first waiter's liveness check started (liveness.lua), or 0
 --   keys_until        when the lock's other keys expire (lifetimes.lua)
 --   unknown_fields    fields added by a newer version (extra-fields.lua)
 local ExtraFields = require('locks.extra-fields')
@@ -149,7 +149,7 @@ function Record.decode(text)
   end
   local first = Form.decode(FIRST, stored.first)
   if first then record.first = Waiter.decode(first.entry, first.ticket) end
-  -- A held mutex uses `time` for its expiry, so it can't store a roll call.
+  -- A held mutex uses `time` for its expiry, so it can't store a liveness check.
   local has_mutex_holder = stored.attempt ~= '-'
   if record.first and not has_mutex_holder then record.roll_call_since = stored.time end
   Legacy.decode_cancelled(record, stored)

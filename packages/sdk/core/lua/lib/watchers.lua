@@ -1,12 +1,12 @@
 -- Ensures that a live waiter polls when the current lease expires, in case the holder died. Every poll is
--- billed, so normally only the first waiter does. If it may be dead too, a backup from another client (the
--- deputy) is also notified. The other waiters poll later, staggered by position (pace.ts).
+-- billed, so normally only the first waiter does. If it may be dead too, a waiter from another client (the
+-- backup) is also notified. The other waiters poll later, staggered by position (poll-schedule.ts).
 local Holders = require('locks.holders')
 local Limits = require('locks.limits')
 local Lock = require('locks.lock')
 local Notifications = require('locks.notifications')
 local Queue = require('locks.queue')
-local RollCall = require('locks.roll-call')
+local Liveness = require('locks.liveness')
 local Waiter = require('locks.waiter')
 
 local Watchers = {}
@@ -14,7 +14,7 @@ local Watchers = {}
 -- How many waiters to notify in the hope that one is alive.
 local MAX_GUESSES = 4
 -- A live waiter normally confirms its reservation within this fraction of its claim window.
-local CONFIRM_SHARE = 1 / 4
+local CONFIRM_FRACTION = 1 / 4
 
 local function has_outlook_changed(lock)
   local before, after = lock.outlook_before, Lock.outlook(lock.record)
@@ -26,11 +26,11 @@ local function has_outlook_changed(lock)
 end
 
 -- Whether the caller is queued behind what looks like a dead waiter's reservation. If so, the watchers are
--- notified again, because the caller may have missed a deputy notification while its stream was opening.
+-- notified again, because the caller may have missed a backup notification while its stream was opening.
 local function is_caller_stuck(lock)
   if not lock.caller_position then return false end
   local claim_ms = lock.caller.claim_ms
-  local is_confirmation_overdue = Holders.last_granted_ago(lock.record) > claim_ms * CONFIRM_SHARE
+  local is_confirmation_overdue = Holders.last_granted_ago(lock.record) > claim_ms * CONFIRM_FRACTION
   -- A reservation has at most one claim window left. A confirmed lease about to expire looks the same, but
   -- that only costs an extra message.
   return is_confirmation_overdue and Holders.free_in(lock) <= claim_ms
@@ -58,28 +58,28 @@ local function is_caller_behind_one_client(lock)
   return true
 end
 
--- Milliseconds until the deputy should poll: the first waiter's remaining response time during a roll call,
--- or otherwise the time until the lock may be free.
-local function deputy_polls_in(lock)
+-- Milliseconds until the backup should poll: the first waiter's remaining response time during a liveness
+-- check, or otherwise the time until the lock may be free.
+local function backup_polls_in(lock)
   if lock.record.roll_call_since > 0 and not lock.is_unfinished then
-    return RollCall.remaining_ms(lock.record)
+    return Liveness.remaining_ms(lock.record)
   end
   return Holders.free_in(lock)
 end
 
--- Notifies these waiters in order, one per client, until one receives the message and becomes the deputy.
--- Returns whether there's now a deputy.
+-- Notifies these waiters in order, one per client, until one receives the message and becomes the backup.
+-- Returns whether there's now a backup.
 local function tell_any(lock, waiters, in_ms, max_messages)
   local told_channels = {}
-  -- The deputy and the first waiter must belong to different clients.
+  -- The backup and the first waiter must belong to different clients.
   if lock.record.first.channel then told_channels[lock.record.first.channel] = true end
   local messages = 0
   for _, waiter in ipairs(waiters) do
     if messages == max_messages then return false end
-    -- A waiter without a channel polls often enough to serve as the deputy.
+    -- A waiter without a channel polls often enough to serve as the backup.
     if not waiter.channel then return true end
     if not told_channels[waiter.channel] then
-      if Notifications.tell_deputy_to_poll(waiter, in_ms) then return true end
+      if Notifications.tell_backup_to_poll(waiter, in_ms) then return true end
       told_channels[waiter.channel] = true
       messages = messages + 1
     end
@@ -87,19 +87,19 @@ local function tell_any(lock, waiters, in_ms, max_messages)
   return false
 end
 
-local function appoint_deputy(lock)
+local function notify_backup(lock)
   if lock.record.waiters_behind == 0 then return end
-  local in_ms = deputy_polls_in(lock)
+  local in_ms = backup_polls_in(lock)
   -- A queued caller is the best choice because it's known to be alive.
-  if lock.caller_position and Notifications.tell_deputy_to_poll(lock.caller, in_ms) then return end
+  if lock.caller_position and Notifications.tell_backup_to_poll(lock.caller, in_ms) then return end
 
   local max_messages = Limits.probes
   -- If PUBLISH doesn't count subscribers, every message appears lost, so send only a few.
   if not lock.record.first.counts_subscribers then max_messages = MAX_GUESSES end
   local behind = Queue.read_behind(lock, 0, Limits.reads)
-  local has_deputy = tell_any(lock, behind, in_ms, max_messages)
+  local has_backup = tell_any(lock, behind, in_ms, max_messages)
   local has_tried_all = lock.record.waiters_behind <= max_messages
-  if has_deputy or has_tried_all then return end
+  if has_backup or has_tried_all then return end
   -- There are too many to try them all. The newest are most likely to be alive.
   tell_any(lock, Queue.read_last(lock, MAX_GUESSES), in_ms, MAX_GUESSES)
 end
@@ -108,15 +108,15 @@ end
 function Watchers.notify(lock)
   local record = lock.record
   if not record.first then return end
-  -- If the caller is the first waiter, it's alive and needs no deputy. The reply tells it when to poll.
+  -- If the caller is the first waiter, it's alive and needs no backup. The reply tells it when to poll.
   if Lock.is_caller(lock, record.first) then return end
   if lock.is_unfinished or has_outlook_changed(lock) or is_caller_stuck(lock) then
     local is_received = Notifications.tell_to_poll(record.first, Holders.free_in(lock))
     local may_be_dead = not is_received or record.roll_call_since > 0
-    if may_be_dead then return appoint_deputy(lock) end
+    if may_be_dead then return notify_backup(lock) end
   end
   if is_caller_behind_one_client(lock) then
-    Notifications.tell_deputy_to_poll(lock.caller, deputy_polls_in(lock))
+    Notifications.tell_backup_to_poll(lock.caller, backup_polls_in(lock))
   end
 end
 

@@ -107,8 +107,8 @@ function WriteOnce.run(count, lease, write)
   Limits.divide(count)
   local locks = {}
   for i = 1, count do
-    local lock, refusal = Lock.read(Lock.keys(i))
-    if Lock.is_newer(refusal) then return refusal end
+    local lock, rejection = Lock.read(Lock.keys(i))
+    if Lock.is_newer(rejection) then return rejection end
     locks[i] = lock or false
   end
   local status = receipt or write_if_held(locks, lease, write)

@@ -70,7 +70,7 @@ local function is_reserved_for_other(call)
   return call.job.reserved_until > Clock.now() and call.job.reserved_for ~= call.args.occurrence
 end
 
-local function answer_without_lease(call)
+local function reply_without_lease(call)
   if call.args.held_for_task then return Refuse.as_running(call, Clock.now() + call.args.lock_at_most_ms) end
   -- Only a call with a lease may declare a running attempt abandoned.
   if call.task.state ~= 'running' and has_no_attempt_left(call) then
@@ -81,7 +81,7 @@ local function answer_without_lease(call)
   return Refuse.as_busy(call)
 end
 
-local function answer_under_lease(call)
+local function reply_with_lease(call)
   if not Task.is_later_attempt(call.args, call.task) then return { 'stale', Clock.now() } end
   Start.close_previous_attempt(call)
   if has_no_attempt_left(call) then return Refuse.as_exhausted(call) end
@@ -90,7 +90,7 @@ local function answer_under_lease(call)
   return Start.report(call, attempt, { must_be_listed = call.job.listed_until < Clock.now() })
 end
 
-function Begin.answer(call)
+function Begin.reply(call)
   local args, task = call.args, call.task
   if task.state == 'succeeded' then return Refuse.as_succeeded(call) end
   if not call.job then return { 'newer', Clock.now() } end
@@ -100,8 +100,8 @@ function Begin.answer(call)
     return Start.report(call, task, { must_be_listed = true })
   end
   if may_still_run(call) then return Refuse.as_running(call, task.deadline) end
-  if args.fence == 0 then return answer_without_lease(call) end
-  return answer_under_lease(call)
+  if args.fence == 0 then return reply_without_lease(call) end
+  return reply_with_lease(call)
 end
 
 return Begin

@@ -46,14 +46,14 @@ end
 
 -- A rejection doesn't count as an attempt. Anything else does, even if its start request never arrived.
 local function counted_attempts(args, task)
-  local is_refusal = args.state == 'failed' and args.result_stored == 0
-  if not is_refusal then return math.max(task.attempts, 1) end
+  local is_rejection = args.state == 'failed' and args.result_stored == 0
+  if not is_rejection then return math.max(task.attempts, 1) end
   if Task.is_same_attempt(args, task) then return task.attempts - 1 end
   return task.attempts
 end
 
 local function record_in_task(args, task)
-  Task.record_ending(task, {
+  Task.record_outcome(task, {
     state = args.state,
     attempts = counted_attempts(args, task),
     fence = args.fence,
@@ -81,9 +81,9 @@ function Finish.run(args, task_key, ...)
   local now = Clock.now()
   local task = Task.read(task_key)
   if not task then return { 'newer', now } end
-  local verdict = Task.judge_ending(task, args)
-  if verdict == 'stale' then return { 'stale', now } end
-  if verdict == 'ignored' then return { 'recorded', now } end
+  local status = Task.classify_outcome(task, args)
+  if status == 'stale' then return { 'stale', now } end
+  if status == 'ignored' then return { 'recorded', now } end
   local job = Job.read(...)
   if args.state == 'withdrawn' then
     Finish.withdraw(args, task, job, Task.running_ttl_ms(args.keep_ms, args.lock_at_most_ms))
@@ -91,7 +91,7 @@ function Finish.run(args, task_key, ...)
   end
 
   local ended_at = now
-  if verdict == 'new' then
+  if status == 'new' then
     record_in_task(args, task)
   else
     -- This is a retry. The original request may have been interrupted before the writes below.

@@ -99,17 +99,17 @@ function Runs.find_outdated(job, id, state)
   return nil
 end
 
--- Records how a run ended, unless that's already recorded. `ending` has `state`, `ended_at`, and optionally
+-- Records how a run ended, unless that's already recorded. `outcome` has `state`, `ended_at`, and optionally
 -- either new `details` or an `error` to add to the existing details.
-function Runs.record_end(job, id, ending)
-  local run = Runs.find_outdated(job, id, ending.state)
+function Runs.record_end(job, id, outcome)
+  local run = Runs.find_outdated(job, id, outcome.state)
   if not run then return end
-  run.state = ending.state
-  run.ended_at = ending.ended_at
-  if ending.details then
-    run.details = ending.details
-  elseif ending.error and ending.error ~= '' then
-    run.details = details_with_error(run.details, ending.error)
+  run.state = outcome.state
+  run.ended_at = outcome.ended_at
+  if outcome.details then
+    run.details = outcome.details
+  elseif outcome.error and outcome.error ~= '' then
+    run.details = details_with_error(run.details, outcome.error)
   end
   redis.call('HSET', job.runs_key, id, encode_run(run))
 end

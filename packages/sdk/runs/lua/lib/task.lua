@@ -178,53 +178,53 @@ function Task.next_attempt(task, start)
   return attempt
 end
 
--- Decides how to handle an attempt's reported outcome. `ending`: { fence, round, state }.
+-- Decides how to handle an attempt's reported outcome. `outcome`: { fence, round, state }.
 --   "stale"     a later attempt started, or another attempt succeeded
 --   "repeated"  already recorded
 --   "ignored"   this attempt has a different outcome recorded, which only a success can replace;
 --               or it succeeded and the task was then forgotten or reopened
 --   "new"       record it, even if the attempt's start request is delayed or lost
-function Task.judge_ending(task, ending)
-  if Task.is_later_attempt(task, ending) then
+function Task.classify_outcome(task, outcome)
+  if Task.is_later_attempt(task, outcome) then
     -- No attempt follows a success under the same lease, so forget.lua or reopen.lua incremented the round.
-    if ending.state == 'succeeded' and task.fence == ending.fence then return 'ignored' end
+    if outcome.state == 'succeeded' and task.fence == outcome.fence then return 'ignored' end
     return 'stale'
   end
-  if Task.is_later_attempt(ending, task) then
+  if Task.is_later_attempt(outcome, task) then
     -- This attempt's start wasn't recorded.
     if task.state == 'succeeded' then return 'stale' end
     return 'new'
   end
-  if task.state == ending.state then return 'repeated' end
-  if task.state == 'idle' and ending.state == 'succeeded' and Task.has_shared_result(task) then
+  if task.state == outcome.state then return 'repeated' end
+  if task.state == 'idle' and outcome.state == 'succeeded' and Task.has_shared_result(task) then
     return 'repeated'
   end
-  if task.state == 'running' or ending.state == 'succeeded' then return 'new' end
+  if task.state == 'running' or outcome.state == 'succeeded' then return 'new' end
   return 'ignored'
 end
 
--- Commits an attempt's outcome. `ending` has the fields below plus `keep_ms`. A success retained for 0 ms
+-- Commits an attempt's outcome. `outcome` has the fields below plus `keep_ms`. A success retained for 0 ms
 -- leaves the task idle, so the next call from any Holdfast version runs again.
-function Task.record_ending(task, ending)
-  local ttl_ms = ending.keep_ms
+function Task.record_outcome(task, outcome)
+  local ttl_ms = outcome.keep_ms
   local changes = {
-    state = ending.state,
-    attempts = ending.attempts,
-    fence = ending.fence,
-    round = ending.round,
-    ended_at = ending.ended_at,
-    result = ending.result,
-    result_types = ending.result_types,
-    result_stored = ending.result_stored,
-    error = ending.error,
+    state = outcome.state,
+    attempts = outcome.attempts,
+    fence = outcome.fence,
+    round = outcome.round,
+    ended_at = outcome.ended_at,
+    result = outcome.result,
+    result_types = outcome.result_types,
+    result_stored = outcome.result_stored,
+    error = outcome.error,
   }
   -- An attempt whose start request was lost reuses the previous attempt's number, but not its result.
-  if task.shared_attempt == ending.attempts then changes.shared_attempt = 0 end
-  if ending.keep_ms == 0 then
+  if task.shared_attempt == outcome.attempts then changes.shared_attempt = 0 end
+  if outcome.keep_ms == 0 then
     ttl_ms = SHARED_FOR_MS
     changes.state = 'idle'
-    changes.shared_attempt = ending.attempts
-    changes.shared_types = ending.result_types
+    changes.shared_attempt = outcome.attempts
+    changes.shared_types = outcome.result_types
     changes.result_types = ''
     changes.interrupted = 0
     changes.error = ''

@@ -1,34 +1,34 @@
 -- Detects dead waiters so that many of them delay the queue little more than a single one would.
 --
 -- A reservation for a dead waiter blocks the lock for a claim window. Waiters often die together, so one
--- unconfirmed reservation starts a roll call: the first waiter is told to poll and gets the lock only when it
--- does. Absent waiters are skipped. They regain their place if they poll again while others are still waiting
--- (join.lua), so a wrong guess usually costs them one turn.
+-- unconfirmed reservation starts a liveness check: the first waiter is told to poll and gets the lock only
+-- when it does. Absent waiters are skipped. They regain their place if they poll again while others are still
+-- waiting (join.lua), so a wrong guess usually costs them one turn.
 local Clock = require('locks.clock')
 local Limits = require('locks.limits')
 local Notifications = require('locks.notifications')
 local Queue = require('locks.queue')
 local Waiter = require('locks.waiter')
 
-local RollCall = {}
+local Liveness = {}
 
 -- The fraction of its claim window that a waiter has to respond. A waiter without a channel isn't notified,
--- but it polls at least every 5/8 of its claim window (pace.ts).
-local ANSWER_SHARE = 3 / 4
+-- but it polls at least every 5/8 of its claim window (poll-schedule.ts).
+local RESPONSE_FRACTION = 3 / 4
 
 -- Whether the lease looks like an unconfirmed reservation, meaning it lasted at most one claim window. The
 -- fencing token doubles as the lease's start time.
 --
 -- This is a guess: holders don't store their claim window, so `claim_ms` comes from the first waiter. A
--- wrong guess only starts an unnecessary roll call or delays one.
+-- wrong guess only starts an unnecessary liveness check or delays one.
 local function was_unconfirmed(holder, claim_ms)
   return holder.expires_at - Clock.to_ms(holder.fence) <= claim_ms
 end
 
--- Call this for each expired lease. Starts a roll call if the lease was an unconfirmed reservation or the
--- first waiter has no channel. Such a waiter only learns of a grant by polling, so a roll call doesn't delay
--- it.
-function RollCall.consider(record, holder)
+-- Call this for each expired lease. Starts a liveness check if the lease was an unconfirmed reservation or
+-- the first waiter has no channel. Such a waiter only learns of a grant by polling, so a liveness check
+-- doesn't delay it.
+function Liveness.consider(record, holder)
   local first = record.first
   if not first then return end
   local is_unconfirmed = was_unconfirmed(holder, first.claim_ms)
@@ -42,13 +42,13 @@ function RollCall.consider(record, holder)
 end
 
 -- Milliseconds the first waiter has left to respond.
-function RollCall.remaining_ms(record)
-  local ends_at = record.roll_call_since + math.ceil(record.first.claim_ms * ANSWER_SHARE)
+function Liveness.remaining_ms(record)
+  local ends_at = record.roll_call_since + math.ceil(record.first.claim_ms * RESPONSE_FRACTION)
   return math.max(ends_at - Clock.now(), 0)
 end
 
 -- An acquire request proves that its client is alive, along with all of that client's waiters.
-function RollCall.is_present(lock, waiter)
+function Liveness.is_present(lock, waiter)
   return lock.caller ~= nil and Waiter.is_same_client(lock.caller, waiter)
 end
 
@@ -68,16 +68,16 @@ local function has_no_subscriber(lock, search, waiter)
   return true
 end
 
--- Whether the roll call should skip this waiter. find_absent checks from the front and stops at the first
--- waiter present, so waiters behind a queued caller are never examined.
+-- Whether the liveness check should skip this waiter. find_absent checks from the front and stops at the
+-- first waiter present, so waiters behind a queued caller are never examined.
 local function is_absent(lock, search, waiter)
-  if RollCall.is_present(lock, waiter) then return false end
+  if Liveness.is_present(lock, waiter) then return false end
   if search.is_overdue then
     -- The first waiter's client didn't respond in time, so all its waiters are absent.
     if Waiter.is_same_client(lock.record.first, waiter) then return true end
     -- A waiter without a channel can't be probed. Assume it's absent if the caller is queued behind it:
-    -- waiters nearer the front poll more often (pace.ts), so a live one would have run this search first. A
-    -- caller outside the queue tells us nothing.
+    -- waiters nearer the front poll more often (poll-schedule.ts), so a live one would have run this search
+    -- first. A caller outside the queue tells us nothing.
     if not waiter.channel then return search.is_caller_queued end
   end
   return has_no_subscriber(lock, search, waiter)
@@ -86,7 +86,7 @@ end
 local function find_absent(lock)
   local record = lock.record
   local search = {
-    is_overdue = RollCall.remaining_ms(record) == 0,
+    is_overdue = Liveness.remaining_ms(record) == 0,
     is_caller_queued = false,
     -- Channels without a subscriber, and the number of messages sent to find them.
     silent_channels = {},
@@ -119,7 +119,7 @@ local function gets_own_time(lock, old_first, new_first)
 end
 
 -- Skips the absent waiters at the front. Returns whether there were any.
-function RollCall.skip_absent(lock)
+function Liveness.skip_absent(lock)
   local record = lock.record
   -- Queue.skip may restart the response window, so save its start time.
   local since = record.roll_call_since
@@ -135,4 +135,4 @@ function RollCall.skip_absent(lock)
   return true
 end
 
-return RollCall
+return Liveness
