@@ -2,7 +2,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { idempotent } from "../../packages/sdk/http/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { sourcesAt } from "./bad-day/sources.ts";
+import { sourcesAt } from "./fault-injection/sources.ts";
 import { modulesOf } from "./page-modules.ts";
 
 // The samples in the double-click guide. http/forms/fetch-recipe.test.ts also runs the script in a browser.

@@ -10,7 +10,7 @@ import { deployedCompatibility } from "../support/worker.ts";
 import { startWorkerd } from "../support/workerd.ts";
 import { example } from "./site.ts";
 
-// Runs the opening examples from the Bun and Workers pages in their runtimes. test/docs/bad-day covers Node.
+// Runs the opening examples from the Bun and Workers pages in their runtimes. test/docs/fault-injection covers Node.
 
 const TOKEN = "test-token";
 const { path, write } = modulesOf(

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { Caller } from "../docs/bad-day/callers.ts";
-import { type Pasted, paste } from "../docs/bad-day/paste.ts";
-import { surroundings } from "../docs/bad-day/platforms.ts";
-import { Shutdown } from "../docs/bad-day/shutdown.ts";
-import { type Row, TABLE } from "../docs/bad-day/table.ts";
+import { Caller } from "../docs/fault-injection/callers.ts";
+import { type Pasted, paste } from "../docs/fault-injection/paste.ts";
+import { surroundings } from "../docs/fault-injection/platforms.ts";
+import { Shutdown } from "../docs/fault-injection/shutdown.ts";
+import { type Row, TABLE } from "../docs/fault-injection/table.ts";
 
 // The platform samples must validate an ID before using it in a lock name or a key.
 

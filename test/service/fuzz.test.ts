@@ -36,7 +36,7 @@ function faults(schema: object, value: unknown): string {
   return validate(value) ? "" : ajv.errorsText(validate.errors);
 }
 
-function judge(operation: Operation, drawn: Drawn, response: Response, text: string): void {
+function checkResponse(operation: Operation, drawn: Drawn, response: Response, text: string): void {
   const described = operation.responses[String(response.status)];
   expect(
     described,
@@ -188,7 +188,7 @@ test("every response matches the API's description", { timeout: 120_000 }, async
         if (isStream) await response.body?.cancel();
         const text = isStream ? "" : await response.text();
         statuses.add(response.status);
-        judge(operation, drawn, response, text);
+        checkResponse(operation, drawn, response, text);
       }),
       { numRuns: RUNS },
     );

@@ -58,9 +58,9 @@ export const SLOW_GROUPS = {
   simulation: {
     files: [
       "packages/dev/testing/simulation/*.test.ts",
-      "test/docs/bad-day/bad-day.test.ts",
+      "test/docs/fault-injection/fault-injection.test.ts",
       "test/{released,stopped-scripts}/**/*.test.ts",
-      "test/stores/memory/{fake-timers,judge/long}.test.ts",
+      "test/stores/memory/{fake-timers,differential/long}.test.ts",
       "test/cron/schedule/{months,wall-times}.test.ts",
       "test/service/alerts/drawn/*.test.ts",
       "test/service/alerts/{alerts,blind-spots,dead-waiters,endings,full-database,hidden-holders,jobs-on-quorum,large-database,reports,repeats}.test.ts",

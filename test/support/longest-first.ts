@@ -8,7 +8,7 @@ const LONG = [
   "test/install/installs.test.ts",
   "test/install/workspace.test.ts",
   "test/service/dashboard/dashboard.test.ts",
-  "test/stores/memory/judge/long.test.ts",
+  "test/stores/memory/differential/long.test.ts",
   "tools/simulation/mutants/mutants.test.ts",
 ];
 

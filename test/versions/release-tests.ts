@@ -27,8 +27,10 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     "test/support/",
     "test/groups.",
     "test/rooms.",
+    "test/boundaries.",
     "test/lua/",
     "/memory/judge/",
+    "/memory/differential/",
   ],
 };
 

@@ -41,7 +41,7 @@ export function memoryTrends(samples: readonly Sample[], atRest: Sample): Memory
   const late = samples.filter(({ minutes }) => minutes >= end / 2);
   const settled = samples.find(({ minutes }) => minutes >= SETTLED_AFTER_MINUTES);
 
-  const judge = (process: string, metric: Metric, limit: number, read: Read): MemoryTrend[] => {
+  const trendOf = (process: string, metric: Metric, limit: number, read: Read): MemoryTrend[] => {
     const points = late.flatMap((sample) => {
       const value = read(sample);
       return value === undefined ? [] : [{ hours: sample.minutes / 60, value }];
@@ -64,10 +64,10 @@ export function memoryTrends(samples: readonly Sample[], atRest: Sample): Memory
   const names = Object.keys(late[0]?.processes ?? {});
   return [
     ...names.flatMap((name) => [
-      ...judge(name, "heap", HEAP_LIMIT, heap(name)),
-      ...judge(name, "RSS", RSS_LIMIT, ({ processes }) => processes[name]?.rss),
+      ...trendOf(name, "heap", HEAP_LIMIT, heap(name)),
+      ...trendOf(name, "RSS", RSS_LIMIT, ({ processes }) => processes[name]?.rss),
     ]),
-    ...judge("engine", "used memory", HEAP_LIMIT, ({ engine }) => engine.usedMemory),
+    ...trendOf("engine", "used memory", HEAP_LIMIT, ({ engine }) => engine.usedMemory),
   ];
 }
 

@@ -68,7 +68,7 @@ it.skipIf(chromiumPath() === null && !process.env.CI)(
     }
 
     /** Retrying is safe: a page may lag briefly, but a lost word never reappears. */
-    const judge = (user: Typist) =>
+    const checkText = (user: Typist) =>
       vi.waitFor(async () => {
         expect(users.some(({ network }) => network.hasSaveAtServer())).toBe(false);
         const screen = await user.look();
@@ -102,7 +102,7 @@ it.skipIf(chromiumPath() === null && !process.env.CI)(
         answer();
       };
       const loseAnswer = async () => {
-        await judge(user);
+        await checkText(user);
         network.setOnline(false);
       };
       const saving = buttons.includes("Save") ? buttons.filter((one) => /^(Save|Done)/.test(one)) : [];
@@ -131,14 +131,14 @@ it.skipIf(chromiumPath() === null && !process.env.CI)(
       const [name, , act] = random.pick(acts.flatMap((one) => Array.from({ length: one[1] }, () => one)));
       steps.push(`${step}. ${user.name} ${name}`);
       await act();
-      for (const one of users) await judge(one);
+      for (const one of users) await checkText(one);
     }
 
     for (const user of users) {
       user.network.setOnline(true);
       for (const id of DOCUMENTS) {
         await user.open(id);
-        await judge(user);
+        await checkText(user);
       }
     }
     expect(words.filter(({ isStored }) => isStored)).not.toEqual([]);

@@ -47,13 +47,13 @@ export const plans: fc.Arbitrary<Plan> = fc
     around: oneOf("nothing", "cors", "rewriting", "another wrapper"),
     leaves: oneOf("never", "never", "before the handler", "during the work", "during the body"),
   })
-  .filter(hasSoundJudge);
+  .filter(hasReliableBaseline);
 
 /**
  * Excludes plans where the unwrapped handler is an unreliable baseline. Node drops the body of an error that follows a
  * 204. After an invalid header, Fastify drops all headers, but a replay doesn't.
  */
-function hasSoundJudge({ status, reply, header, around }: Plan): boolean {
+function hasReliableBaseline({ status, reply, header, around }: Plan): boolean {
   if (header === REFUSED_HEADER) return status !== 204 && around !== "cors";
   return status !== 204 || reply !== "broken off";
 }

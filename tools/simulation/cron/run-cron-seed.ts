@@ -10,7 +10,7 @@ import type { Cron, Once } from "../../../packages/sdk/cron/index.ts";
 import { limited } from "../clients.ts";
 import type { Code } from "../holdfast.ts";
 import type { RunOptions, RunResult } from "../run-seed.ts";
-import { createJudge, type Judge } from "./judge.ts";
+import { type Checker, createChecker } from "./checker.ts";
 import { playOutages } from "./outages.ts";
 import { TASK_KEY } from "./requests.ts";
 import { drawScene, type Scene, type SceneKind, SKEW_MS } from "./scene.ts";
@@ -65,7 +65,7 @@ export async function runCronSeed(
     );
   }
   const alone = kind === "cron" && scene.overlap !== "allow";
-  const judge = createJudge(simulation, alone, kind === "cron" ? scene.lockAtLeastForMs : 0, sound);
+  const checker = createChecker(simulation, alone, kind === "cron" ? scene.lockAtLeastForMs : 0, sound);
   const outcomes: Record<string, number> = {};
   let calls = 0;
 
@@ -86,7 +86,7 @@ export async function runCronSeed(
 
   /** @returns whether the task needs no further delivery. */
   async function deliver(member: Member, at: number, chance: Random): Promise<boolean> {
-    const work = worker(member, scene, judge, chance, () => calls++);
+    const work = worker(member, scene, checker, chance, () => calls++);
     try {
       const told = await (kind === "once" ? callOnce(member, at, work) : callCron(member, at, work));
       outcomes[told.outcome] = (outcomes[told.outcome] ?? 0) + 1;
@@ -95,7 +95,7 @@ export async function runCronSeed(
       const { code, message, stack } = error as Error & { code?: string };
       const known =
         ["unavailable", "lost", "timeout", "refused"].includes(code ?? "") || message === WORK_FAILED;
-      if (!known) judge.fail(`a delivery failed and no fault explains it: ${stack}`);
+      if (!known) checker.fail(`a delivery failed and no fault explains it: ${stack}`);
       outcomes[code ?? "failed"] = (outcomes[code ?? "failed"] ?? 0) + 1;
       return false;
     }
@@ -110,11 +110,11 @@ export async function runCronSeed(
       work(run.occurrence, run),
     );
     const id = scheduledAt.toISOString();
-    if (scene.derived && told.occurrence !== id) judge.fail(`${told.occurrence} was derived for ${id}`);
-    if (told.outcome === "ran" && told.recorded) judge.told(id, told.result);
+    if (scene.derived && told.occurrence !== id) checker.fail(`${told.occurrence} was derived for ${id}`);
+    if (told.outcome === "ran" && told.recorded) checker.told(id, told.result);
     if (told.outcome === "waited" || (told.outcome === "skipped" && told.why === "succeeded"))
-      judge.told(id, told.result);
-    if (told.outcome === "gave-up") judge.fail(`${id} was given up after ${told.attempts} attempts`);
+      checker.told(id, told.result);
+    if (told.outcome === "gave-up") checker.fail(`${id} was given up after ${told.attempts} attempts`);
     const outcome = told.outcome === "skipped" ? told.why : told.outcome;
     return { outcome, over: outcome === "ran" || outcome === "waited" || outcome === "succeeded" };
   }
@@ -124,7 +124,7 @@ export async function runCronSeed(
     const { ttlMs, lockAtMostForMs, shareFailure } = scene;
     const terms = { ttlMs, lockAtMostForMs, graceMs: graceMs(scene), keepForMs: KEEP_MS, waitMs: 5000 };
     const told = await once(key, (run) => work(key, run), { ...terms, shareFailure });
-    if (told.outcome === "remembered" || told.recorded) judge.told(key, told.result);
+    if (told.outcome === "remembered" || told.recorded) checker.told(key, told.result);
     return { outcome: told.outcome, over: true };
   }
 
@@ -147,11 +147,12 @@ export async function runCronSeed(
 
   if (!scene.derived) await sweep();
   const expected = due.map((at) => (kind === "once" ? `key-${at}` : new Date(EPOCH_MS + at).toISOString()));
-  for (const task of expected) if (!scene.derived && !judge.hasSucceeded(task)) judge.fail(`${task} is lost`);
-  if (kind === "cron") await finish(playOutages(sdk, simulation, scene, seed, judge.fail));
+  for (const task of expected)
+    if (!scene.derived && !checker.hasSucceeded(task)) checker.fail(`${task} is lost`);
+  if (kind === "cron") await finish(playOutages(sdk, simulation, scene, seed, checker.fail));
   await until((kind === "cron" ? JOB_KEPT_MS : KEEP_MS) + SETTLE_MS);
   const left = server.command("KEYS", "*") as string[];
-  if (left.length > 0) judge.fail(`${left.length} keys are left: ${left.slice(0, 3).join(" ")}`);
+  if (left.length > 0) checker.fail(`${left.length} keys are left: ${left.slice(0, 3).join(" ")}`);
   return {
     seed,
     primitive: kind,
@@ -160,7 +161,7 @@ export async function runCronSeed(
     events: time.events,
     simulatedMs: time.nowMs,
     injected: simulation.injected,
-    violations: [...judge.violations, ...troubles([])],
+    violations: [...checker.violations, ...troubles([])],
     history: [],
   };
 
@@ -170,7 +171,7 @@ export async function runCronSeed(
     const pause = (ms: number) =>
       new Promise<void>((resolve) => void last.client.clock.setTimeout(resolve, ms));
     const list = async () => {
-      if (kind === "cron") judge.listed(await last.cron.history(JOB, { limit: 200 }));
+      if (kind === "cron") checker.listed(await last.cron.history(JOB, { limit: 200 }));
     };
     const all = async () => {
       await list();
@@ -191,7 +192,7 @@ export async function runCronSeed(
       over = true;
     });
     await until(SWEEP_MS, () => over);
-    if (!over) judge.fail("deliveries on a working machine have not ended");
+    if (!over) checker.fail("deliveries on a working machine have not ended");
   }
 }
 
@@ -231,10 +232,10 @@ interface Given {
 }
 
 /** Creates the job's function. Some calls fail, hang, or ignore the abort signal. */
-function worker({ client }: Member, scene: Scene, judge: Judge, chance: Random, count: () => void): Work {
+function worker({ client }: Member, scene: Scene, checker: Checker, chance: Random, count: () => void): Work {
   return (task, run) => {
     count();
-    const settled = judge.called(task, run, client.machine);
+    const settled = checker.called(task, run, client.machine);
     const [fails, hangs, deaf] = [
       chance.chance(scene.fails),
       chance.chance(scene.hangs),

@@ -23,7 +23,7 @@ export async function simulateMutants(options: SimulateOptions): Promise<boolean
   const work = async () => {
     const healthy = openThread();
     for (const mutant of left) {
-      const verdict = await judge(mutant, runsOf(mutant, options), healthy);
+      const verdict = await testMutant(mutant, runsOf(mutant, options), healthy);
       const { killed, broken } = verdict;
       runs += verdict.runs;
       if (!killed) survivors.push(mutant.name);
@@ -51,7 +51,7 @@ interface Verdict {
 }
 
 /** Runs the mutant until a check fails or no runs remain. A failure only counts if the unmodified code passes. */
-async function judge(mutant: Mutant, runs: readonly RunOptions[], healthy: Thread): Promise<Verdict> {
+async function testMutant(mutant: Mutant, runs: readonly RunOptions[], healthy: Thread): Promise<Verdict> {
   const thread = openThread(mutant.name);
   let count = 0;
   try {

@@ -26,11 +26,11 @@ export const replicas: Check = {
     const answers = database.askPipelined
       ? await database.askPipelined([write, wait])
       : [await database.ask(write), await database.ask(wait)];
-    return judge(context, answers[0], answers[1]);
+    return toFinding(context, answers[0], answers[1]);
   },
 };
 
-function judge(context: Context, written: Answer | undefined, waited: Answer | undefined): Finding {
+function toFinding(context: Context, written: Answer | undefined, waited: Answer | undefined): Finding {
   if (written && "error" in written) return refused(context.namespace, "warning", written.error);
   if (!waited || "error" in waited)
     return refused(context.namespace, "none", waited?.error ?? "no response to WAIT", {

@@ -109,7 +109,7 @@ export function followHandler<Given extends object>(
   const ended = Promise.race([settled, stranded]);
 
   /** Rejects if the handler's outcome is unknown. */
-  async function judge(recorded: Recorded | undefined): Promise<StoredOutcome> {
+  async function classify(recorded: Recorded | undefined): Promise<StoredOutcome> {
     if (!recorded) throw new Error("the response was interrupted.");
     if (hasTimedOut()) throw new Error("the framework sent a timeout response.");
     const { status } = recorded;
@@ -151,7 +151,7 @@ export function followHandler<Given extends object>(
   }
 
   const verdict = recording.begun
-    .then(judge)
+    .then(classify)
     .finally(recording.stop)
     .finally(stopWatchingSocket)
     // The key stays in progress while the handler is known to be running.

@@ -8,7 +8,7 @@ import { names } from "./database/names.ts";
 import { first } from "./first.ts";
 import { guard } from "./guard.ts";
 import { begin } from "./jobs/begin.ts";
-import { acquireAndBeginJob, finishAndReleaseJob, withdrawJobStart } from "./jobs/carried.ts";
+import { acquireAndBeginJob, finishAndReleaseJob, withdrawJobStart } from "./jobs/combined.ts";
 import { finish } from "./jobs/finish.ts";
 import { acquireAndBegin, finishAndRelease, withdrawStart } from "./jobs/once.ts";
 import { look, readHistory, readJobs } from "./jobs/read.ts";

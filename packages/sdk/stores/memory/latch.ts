@@ -17,9 +17,11 @@ export interface Latch {
 }
 
 /** Returns the remaining count. Only counts down if an attempt ID is given. */
-export function latch(step: Step, name: string, ask: LatchAsk): number {
-  const found = findLatch(step, name, ask.count);
-  return ask.attempt === "" ? read(step, found, ask) : countDown(step, name, found ?? newLatch(ask), ask);
+export function latch(step: Step, name: string, request: LatchAsk): number {
+  const found = findLatch(step, name, request.count);
+  return request.attempt === ""
+    ? read(step, found, request)
+    : countDown(step, name, found ?? newLatch(request), request);
 }
 
 function read(step: Step, latch: Latch | undefined, { count, keepMs }: LatchAsk): number {

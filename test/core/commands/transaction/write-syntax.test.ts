@@ -93,7 +93,7 @@ const LACKS: readonly (readonly [servers: RegExp, writes: RegExp])[] = [
 const LEFT_TO_SERVER = /index out of range/;
 
 /** Runs each write on suitable keys and returns its error, or "". */
-const JUDGE = `
+const TRY_WRITES = `
 local errors = {}
 for i, words in ipairs(cjson.decode(ARGV[1])) do
   redis.call('DEL', 'string', unpack(redis.call('KEYS', '*')))
@@ -162,8 +162,8 @@ it("every command of the table has a correct example here", () => {
 });
 
 onRealEngine("the arguments of a write", (fixture) => {
-  const judge = (writes: readonly (readonly string[])[]) =>
-    fixture.gateway.command("EVAL", JUDGE, 0, JSON.stringify(writes)) as Promise<string[]>;
+  const tryWrites = (writes: readonly (readonly string[])[]) =>
+    fixture.gateway.command("EVAL", TRY_WRITES, 0, JSON.stringify(writes)) as Promise<string[]>;
 
   it("P12 are refused before anything is sent if all servers refuse them, and only then", async () => {
     const server = serverOf((await fixture.gateway.command("INFO", "server")) as string);
@@ -177,7 +177,7 @@ onRealEngine("the arguments of a write", (fixture) => {
     const counts = { accepted: 0, refused: 0 };
     for (const example of examples) {
       const writes = [example, ...replaced(example), ...fc.sample(changed(example), 300)];
-      const errors = await judge(writes);
+      const errors = await tryWrites(writes);
       expect([example, refusalOf(example), errors[0] !== ""]).toEqual([example, "", lacks(example)]);
       for (const [i, words] of writes.entries()) {
         const [ours, theirs] = [refusalOf(words), errors[i] as string];

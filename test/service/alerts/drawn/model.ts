@@ -46,15 +46,15 @@ export interface Received {
 export function findFaults(subject: Subject, all: readonly Received[], calm: readonly number[]): string[] {
   const received = all.filter((message) => message.subject === subject.name);
   const faults = [
-    ...received.map((message, i) => [message.at, judgeMessage(subject, message, received.slice(0, i))]),
-    ...calm.map((at) => [at, judgeMoment(subject, received, at)]),
+    ...received.map((message, i) => [message.at, checkMessage(subject, message, received.slice(0, i))]),
+    ...calm.map((at) => [at, checkMoment(subject, received, at)]),
   ];
   return faults.flatMap(([at, fault]) =>
     fault ? `${subject.name} at ${toClock(Number(at))}: ${fault}` : [],
   );
 }
 
-function judgeMessage(subject: Subject, { at, id, text, isEnd }: Received, earlier: readonly Received[]) {
+function checkMessage(subject: Subject, { at, id, text, isEnd }: Received, earlier: readonly Received[]) {
   const { troubles, delayMs, removedAt = Infinity } = subject;
   const previous = earlier.at(-1);
   const findCause = (sentAt: number) =>
@@ -74,7 +74,7 @@ function judgeMessage(subject: Subject, { at, id, text, isEnd }: Received, earli
   return ![since, ...ends].some(isWell) && "resolved without a recovery";
 }
 
-function judgeMoment(subject: Subject, received: readonly Received[], at: number) {
+function checkMoment(subject: Subject, received: readonly Received[], at: number) {
   const { troubles, delayMs, removedAt = Infinity } = subject;
   const isOpen = received.findLast((message) => message.at <= at)?.isEnd === false;
   if (!isOpen)

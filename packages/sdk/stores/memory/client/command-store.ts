@@ -7,7 +7,7 @@ import type { OnceStore } from "../../../once/commands/once-commands.ts";
 import type { CombinedJobStore } from "../../../runs/commands/combined-job-commands.ts";
 import type { CronStore } from "../../../runs/commands/cron-store.ts";
 import type { Call } from "../commands.ts";
-import { carriedJobCommands, cronCommands, onceCommands } from "./cron-commands.ts";
+import { combinedJobCommands, cronCommands, onceCommands } from "./cron-commands.ts";
 import { lockCommands } from "./lock-commands.ts";
 import { type CallScript, sender } from "./send.ts";
 
@@ -33,7 +33,7 @@ export function commandStore(
     },
     lockCommands,
     cronCommands,
-    carriedJobCommands,
+    carriedJobCommands: combinedJobCommands,
     onceCommands,
     surveyNames: (outer, namespace, names, options) =>
       sender(outer, namespace)("list-locks", [names], options),

@@ -24,17 +24,17 @@ export function cronCommands(
   }
 
   /** Sends a command that needs to know which running attempts lost their lease. */
-  async function read<T>(options: RunOptions, ask: (lost: string[]) => Promise<Reading<T>>): Promise<T> {
-    const { answer, running } = await ask([]);
+  async function read<T>(options: RunOptions, request: (lost: string[]) => Promise<Reading<T>>): Promise<T> {
+    const { answer: reply, running } = await request([]);
     const isLost = await Promise.all(running.map((attempt) => hasLostLease(attempt, options)));
     const lost = running.filter((_, i) => isLost[i]).map(({ id }) => id);
-    return lost.length === 0 ? answer : (await ask(lost)).answer;
+    return lost.length === 0 ? reply : (await request(lost)).answer;
   }
 
   return {
-    begin: (ask, options) => send("begin", [ask], options),
-    finish: (ask, options) => send("finish", [ask], options),
-    forget: (ask, options) => send("forget", [ask], options),
+    begin: (request, options) => send("begin", [request], options),
+    finish: (request, options) => send("finish", [request], options),
+    forget: (request, options) => send("forget", [request], options),
     removeJob: ({ job }, options) => send("remove-job", [job], options),
     reopen: ({ force, ...task }, options) =>
       read(options, (lost) => send("reopen", [task, force, lost], options)),
@@ -47,13 +47,13 @@ export function cronCommands(
   };
 }
 
-export function carriedJobCommands(store: Store, namespace: string): CombinedJobCommands {
+export function combinedJobCommands(store: Store, namespace: string): CombinedJobCommands {
   const send = sender(store, namespace);
   return {
-    acquireAndBegin: (ask, target, claim, terms, mode, maxWaiters, options) =>
-      send("acquire-and-begin-job", [ask, { target, claim, terms }, mode, maxWaiters], options),
-    finishAndRelease: (ask, lease, claim, options) =>
-      send("finish-and-release-job", [ask, { ...lease, ...claim }], options),
+    acquireAndBegin: (request, target, claim, terms, mode, maxWaiters, options) =>
+      send("acquire-and-begin-job", [request, { target, claim, terms }, mode, maxWaiters], options),
+    finishAndRelease: (request, lease, claim, options) =>
+      send("finish-and-release-job", [request, { ...lease, ...claim }], options),
     withdrawStart: (call, options) => send("withdraw-job-start", [call], options),
   };
 }
@@ -61,10 +61,10 @@ export function carriedJobCommands(store: Store, namespace: string): CombinedJob
 export function onceCommands(store: Store, namespace: string): OnceCommands {
   const send = sender(store, namespace);
   return {
-    acquireAndBegin: (ask, target, claim, terms, mode, maxWaiters, options) =>
-      send("acquire-and-begin", [ask, { target, claim, terms }, mode, maxWaiters], options),
-    finishAndRelease: (ask, lease, claim, options) =>
-      send("finish-and-release", [ask, { ...lease, ...claim }], options),
+    acquireAndBegin: (request, target, claim, terms, mode, maxWaiters, options) =>
+      send("acquire-and-begin", [request, { target, claim, terms }, mode, maxWaiters], options),
+    finishAndRelease: (request, lease, claim, options) =>
+      send("finish-and-release", [request, { ...lease, ...claim }], options),
     withdrawStart: (call, options) => send("withdraw-start", [call], options),
   };
 }

@@ -33,7 +33,7 @@ export function lockCommands(store: Store, namespace: string, emit: Emit): Store
       sendAs("release", [name])("force-release", [name, call, only], options),
     inspect: (name, limit, options) => sendAs("inspect", [name])("inspect", [name, limit], options),
     inspectAll: (names, limit, options) => sendAs("inspect", names)("inspect-all", [names, limit], options),
-    latch: (name, ask, options) => sendAs("latch", [name])("latch", [name, ask], options),
+    latch: (name, request, options) => sendAs("latch", [name])("latch", [name, request], options),
     list: (query, options) => listNames(store, namespace, query, options),
     values: {
       reportsRetries: true,

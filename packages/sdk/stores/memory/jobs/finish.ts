@@ -17,47 +17,48 @@ import {
 } from "./task.ts";
 
 /** Records an attempt's outcome, even if its `begin` never arrived. */
-export function finish(step: Step, ask: FinishAsk): FinishReply {
+export function finish(step: Step, request: FinishAsk): FinishReply {
   const { now } = step;
-  const task = findTask(step, ask.task) ?? newTask(ask.task);
-  const verdict = judgeEnding(task, ask);
-  if (verdict === "stale") return { state: "stale", now };
-  if (verdict === "ignored") return { state: "recorded", now };
-  if (ask.state === "withdrawn") {
-    withdraw(step, task, ask);
+  const task = findTask(step, request.task) ?? newTask(request.task);
+  const status = classifyOutcome(task, request);
+  if (status === "stale") return { state: "stale", now };
+  if (status === "ignored") return { state: "recorded", now };
+  if (request.state === "withdrawn") {
+    withdraw(step, task, request);
     return { state: "recorded", now };
   }
-  const ending = { ...ask, state: ask.state };
-  if (verdict === "new") {
-    const attemptsBefore = task.attempts - Number(compareAttempts(ask, task.latest) === 0);
-    recordEnding(step, task, ending, now);
+  const outcome = { ...request, state: request.state };
+  if (status === "new") {
+    const attemptsBefore = task.attempts - Number(compareAttempts(request, task.latest) === 0);
+    recordOutcome(step, task, outcome, now);
     // A rejection doesn't count as an attempt.
-    if ("job" in ask.task && ask.state === "failed" && !ask.remembered) task.attempts = attemptsBefore;
+    if ("job" in request.task && request.state === "failed" && !request.remembered)
+      task.attempts = attemptsBefore;
   }
   const endedAt = task.endedAt ?? now;
-  const run = { ...ending, endedAt, countsFor: task.countsFor ?? endedAt };
-  if (verdict === "new" || isMissingInJob(step, run)) recordInJob(step, run);
-  notifyWaiters(step, ask.task);
+  const run = { ...outcome, endedAt, countsFor: task.countsFor ?? endedAt };
+  if (status === "new" || isMissingInJob(step, run)) recordInJob(step, run);
+  notifyWaiters(step, request.task);
   return { state: "recorded", now: endedAt };
 }
 
 /** Decides how to handle an attempt's reported outcome. */
-export function judgeEnding(
+export function classifyOutcome(
   task: TaskState,
-  ending: Pick<FinishAsk, "fence" | "round" | "state">,
+  outcome: Pick<FinishAsk, "fence" | "round" | "state">,
 ): "new" | "repeated" | "ignored" | "stale" {
-  const order = compareAttempts(ending, task.latest);
+  const order = compareAttempts(outcome, task.latest);
   // No attempt follows a success under the same lease, so the task has since been forgotten or reopened.
-  if (order < 0 && ending.state === "succeeded" && ending.fence === task.latest.fence) return "ignored";
+  if (order < 0 && outcome.state === "succeeded" && outcome.fence === task.latest.fence) return "ignored";
   if (order < 0) return "stale";
   if (order > 0) return task.state === "succeeded" ? "stale" : "new";
-  if (task.state === ending.state) return "repeated";
-  if (task.state === "idle" && ending.state === "succeeded" && hasSharedResult(task)) return "repeated";
+  if (task.state === outcome.state) return "repeated";
+  if (task.state === "idle" && outcome.state === "succeeded" && hasSharedResult(task)) return "repeated";
   // Only a success can replace a recorded outcome, because its work is done.
-  return task.state === "running" || ending.state === "succeeded" ? "new" : "ignored";
+  return task.state === "running" || outcome.state === "succeeded" ? "new" : "ignored";
 }
 
-interface Ending
+interface Outcome
   extends Pick<
     FinishAsk,
     "fence" | "round" | "result" | "resultTypes" | "remembered" | "error" | "keepForMs"
@@ -69,19 +70,19 @@ interface Ending
 const SHARED_FOR_MS = 60_000;
 
 /** A success retained for 0 ms leaves the task idle, so the next call runs again. */
-export function recordEnding(step: Step, task: TaskState, ending: Ending, endedAt: number): void {
-  const { state, fence, round, result, resultTypes, remembered, error } = ending;
+export function recordOutcome(step: Step, task: TaskState, outcome: Outcome, endedAt: number): void {
+  const { state, fence, round, result, resultTypes, remembered, error } = outcome;
   Object.assign(task, { state, latest: { fence, round }, endedAt, result, resultTypes, remembered, error });
   task.attempts = Math.max(task.attempts, 1);
   // An attempt whose start request was lost reuses the previous attempt's number, but not its result.
   task.sharedAttempt = 0;
-  const isShared = ending.keepForMs === 0;
+  const isShared = outcome.keepForMs === 0;
   if (isShared)
     Object.assign(task, { state: "idle", sharedAttempt: task.attempts, wasInterrupted: false, error: null });
-  saveTask(step, task, isShared ? SHARED_FOR_MS : ending.keepForMs);
+  saveTask(step, task, isShared ? SHARED_FOR_MS : outcome.keepForMs);
 }
 
-type EndedRun = FinishAsk & Ending & { readonly endedAt: number; readonly countsFor: number };
+type EndedRun = FinishAsk & Outcome & { readonly endedAt: number; readonly countsFor: number };
 
 /**
  * Whether the job's record lacks this outcome, so a retry must record it again. This includes a removed job, which
@@ -111,23 +112,23 @@ function recordInJob(step: Step, run: EndedRun): void {
 export function withdraw(
   step: Step,
   task: TaskState,
-  ask: Pick<FinishAsk, "task" | "fence" | "round" | "keepForMs" | "lockAtMostForMs">,
+  request: Pick<FinishAsk, "task" | "fence" | "round" | "keepForMs" | "lockAtMostForMs">,
 ): void {
-  const hasBegun = compareAttempts(ask, task.latest) === 0;
+  const hasBegun = compareAttempts(request, task.latest) === 0;
   if (hasBegun) {
     discountAttempt(task);
-    dropRun(step, ask.task, runId(ask));
-    const job = "job" in ask.task ? jobs(step).get(ask.task.job) : undefined;
-    if (job?.fence === ask.fence) job.startedAt = null;
+    dropRun(step, request.task, runId(request));
+    const job = "job" in request.task ? jobs(step).get(request.task.job) : undefined;
+    if (job?.fence === request.fence) job.startedAt = null;
     // If an earlier attempt ran, lockAtLeastForMs still applies.
-    if (task.attempts === 0 && job?.fence === ask.fence) job.start = undefined;
+    if (task.attempts === 0 && job?.fence === request.fence) job.start = undefined;
   } else if (task.state === "running") {
     // This lease proves that the previous one ended.
-    endRun(step, ask.task, runId(task.latest), { state: "abandoned", endedAt: step.now });
+    endRun(step, request.task, runId(task.latest), { state: "abandoned", endedAt: step.now });
     task.state = "abandoned";
   }
-  task.latest = { fence: ask.fence, round: ask.round };
-  keepTask(step, task, runningKeepMs(ask));
+  task.latest = { fence: request.fence, round: request.round };
+  keepTask(step, task, runningKeepMs(request));
 }
 
 export function notifyWaiters(step: Step, task: Task): void {

@@ -38,11 +38,11 @@ export function addRun(
 }
 
 /** Records a run's outcome, unless it's already recorded. */
-export function endRun(step: Step, task: Task, id: string, ending: Partial<RunRecord>): void {
+export function endRun(step: Step, task: Task, id: string, outcome: Partial<RunRecord>): void {
   const history = "job" in task && histories(step).get(task.job);
   if (history)
     history.runs = history.runs.map((run) =>
-      run.id === id && run.state !== ending.state ? { ...run, ...copyJson(ending) } : run,
+      run.id === id && run.state !== outcome.state ? { ...run, ...copyJson(outcome) } : run,
     );
 }
 

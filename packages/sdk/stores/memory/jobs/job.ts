@@ -59,20 +59,28 @@ export function credibleTime({ now }: Step, { scheduledAt }: BeginAsk): number |
 }
 
 /** Records that one of the job's occurrences started. `keepMs` is the history retention period. */
-export function noteStart(step: Step, name: string, ask: BeginAsk, startedAt: number, keepMs: number): void {
-  const { schedule: expression, timeZone } = ask;
-  const scheduledAt = credibleTime(step, ask);
+export function recordStart(
+  step: Step,
+  name: string,
+  request: BeginAsk,
+  startedAt: number,
+  keepMs: number,
+): void {
+  const { schedule: expression, timeZone } = request;
+  const scheduledAt = credibleTime(step, request);
   const job = keepJob(step, name, expression === null ? keepMs : Math.max(keepMs, SCHEDULED_KEEP_MS));
   if (expression !== null) {
     // A new schedule counts from its first scheduled time if that run starts early.
     const since =
-      job.schedule && !hasNewSchedule(job, ask) ? job.schedule.since : Math.max(step.now, scheduledAt ?? 0);
-    const missedAfterMs = ask.missedAfterMs ?? job.schedule?.missedAfterMs ?? null;
+      job.schedule && !hasNewSchedule(job, request)
+        ? job.schedule.since
+        : Math.max(step.now, scheduledAt ?? 0);
+    const missedAfterMs = request.missedAfterMs ?? job.schedule?.missedAfterMs ?? null;
     job.schedule = { expression, timeZone, missedAfterMs, since, until: step.now + keepMs };
   }
-  if (ask.lock === "job" && ask.fence >= job.fence) {
-    if (ask.fence > job.fence) recordCrash(job);
-    Object.assign(job, { fence: ask.fence, startedAt });
+  if (request.lock === "job" && request.fence >= job.fence) {
+    if (request.fence > job.fence) recordCrash(job);
+    Object.assign(job, { fence: request.fence, startedAt });
   }
   if (scheduledAt !== null) job.latestAt = Math.max(job.latestAt ?? 0, scheduledAt);
 }
@@ -89,14 +97,16 @@ function recordCrash(job: Job): void {
 /**
  * The previously started scheduled time. Null if the schedule changed, because the intervening times were never due.
  */
-export function findPreviousTime(job: Job | undefined, ask: BeginAsk): number | null {
-  if (!job || job.latestAt === null || ask.scheduledAt === null || hasNewSchedule(job, ask)) return null;
-  return job.latestAt < ask.scheduledAt ? job.latestAt : null;
+export function findPreviousTime(job: Job | undefined, request: BeginAsk): number | null {
+  if (!job || job.latestAt === null || request.scheduledAt === null || hasNewSchedule(job, request))
+    return null;
+  return job.latestAt < request.scheduledAt ? job.latestAt : null;
 }
 
-function hasNewSchedule({ schedule }: Job, ask: BeginAsk): boolean {
+function hasNewSchedule({ schedule }: Job, request: BeginAsk): boolean {
   return (
-    ask.schedule !== null && (ask.schedule !== schedule?.expression || ask.timeZone !== schedule.timeZone)
+    request.schedule !== null &&
+    (request.schedule !== schedule?.expression || request.timeZone !== schedule.timeZone)
   );
 }
 

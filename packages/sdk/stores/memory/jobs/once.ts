@@ -14,7 +14,7 @@ import { acquire } from "../lock/acquire.ts";
 import { findOwnLease } from "../lock/holders.ts";
 import { release } from "../lock/leases.ts";
 import { findLock, type Request } from "../lock/lock.ts";
-import { judgeEnding, notifyWaiters, recordEnding } from "./finish.ts";
+import { classifyOutcome, notifyWaiters, recordOutcome } from "./finish.ts";
 import {
   compareAttempts,
   discountAttempt,
@@ -43,8 +43,8 @@ export function acquireAndBegin(
 ): AcquiredWith<OnceBeginReply> {
   const task = findTask(step, ask.task) ?? newTask(ask.task);
   // A retry may already hold the lock, and can only find out by acquiring.
-  const answer = isRunningFor(task, ask) ? undefined : findAnswer(task, ask);
-  if (answer) return { lock: "skipped", work: answer };
+  const reply = isRunningFor(task, ask) ? undefined : findAnswer(task, ask);
+  if (reply) return { lock: "skipped", work: reply };
 
   const lock = acquire(step, request, mode, maxWaiters);
   if (lock.status === "granted") return { lock, work: begin(step, task, ask, lock.fence) };
@@ -52,21 +52,21 @@ export function acquireAndBegin(
   return { lock, work: { state: "busy", attempt: isRunning ? task.attempts : task.attempts + 1, isRunning } };
 }
 
-function findAnswer(task: TaskState, ask: OnceBeginRequest): OnceBeginReply | undefined {
+function findAnswer(task: TaskState, request: OnceBeginRequest): OnceBeginReply | undefined {
   const { result, resultTypes, remembered, error } = task;
   const succeeded = { state: "succeeded", result, remembered, ...(resultTypes && { resultTypes }) } as const;
-  if (hasOtherFingerprint(task, ask.fingerprint)) return { state: "mismatch" };
+  if (hasOtherFingerprint(task, request.fingerprint)) return { state: "mismatch" };
   if (task.state === "succeeded") return succeeded;
   // The rest only applies to calls that waited. A faster call may have already started the next attempt.
-  if (ask.awaitedAttempt === 0 || endedAttempt(task) < ask.awaitedAttempt) return undefined;
+  if (request.awaitedAttempt === 0 || endedAttempt(task) < request.awaitedAttempt) return undefined;
   if (hasSharedResult(task))
-    return fingerprintsDiffer(task.fingerprint, ask.fingerprint) ? undefined : succeeded;
-  return ask.shareFailure && error !== null ? { state: "failed", error, details: result } : undefined;
+    return fingerprintsDiffer(task.fingerprint, request.fingerprint) ? undefined : succeeded;
+  return request.shareFailure && error !== null ? { state: "failed", error, details: result } : undefined;
 }
 
-function begin(step: Step, task: TaskState, ask: OnceBeginRequest, fence: number): OnceBeginReply {
-  const attempt = { ...ask, fence, round: 1, lock: "task" } as const;
-  if (isRunningFor(task, ask)) {
+function begin(step: Step, task: TaskState, request: OnceBeginRequest, fence: number): OnceBeginReply {
+  const attempt = { ...request, fence, round: 1, lock: "task" } as const;
+  if (isRunningFor(task, request)) {
     // An earlier reply was lost, so the function never ran. This start replaces the earlier one.
     discountAttempt(task);
   } else if (compareAttempts(attempt, task.latest) <= 0) {
@@ -77,29 +77,29 @@ function begin(step: Step, task: TaskState, ask: OnceBeginRequest, fence: number
     task.error = null;
   }
   startAttempt(task, attempt, step.now);
-  task.begunBy = ask.id;
-  saveTask(step, task, runningKeepMs(ask));
+  task.begunBy = request.id;
+  saveTask(step, task, runningKeepMs(request));
   return { state: "began", now: step.now, attempt: task.attempts, interrupted: task.wasInterrupted };
 }
 
 export function finishAndRelease(
   step: Step,
-  ask: OnceFinishRequest,
+  request: OnceFinishRequest,
   lease: Claim & { readonly name: string; readonly fence: number },
 ): ReleasedWith<FinishReply["state"]> {
-  const task = findTask(step, ask.task) ?? newTask(ask.task);
-  const ending = { ...ask, fence: lease.fence, round: 1 };
+  const task = findTask(step, request.task) ?? newTask(request.task);
+  const outcome = { ...request, fence: lease.fence, round: 1 };
   // Attempts only start under this lock, so if it's still held, no later attempt has started.
   const lock = findLock(step, lease.name);
   const isHeld = lock !== undefined && findOwnLease(lock, lease)?.fence === lease.fence;
-  const verdict = isHeld ? "new" : judgeEnding(task, ending);
-  if (verdict === "new" && ending.state !== "withdrawn") {
-    task.attempts = ask.attempt;
-    recordEnding(step, task, { ...ending, state: ending.state }, ask.endedAt);
+  const status = isHeld ? "new" : classifyOutcome(task, outcome);
+  if (status === "new" && outcome.state !== "withdrawn") {
+    task.attempts = request.attempt;
+    recordOutcome(step, task, { ...outcome, state: outcome.state }, request.endedAt);
   }
   const wasHeld = release(step, lease.name, lease);
-  notifyWaiters(step, ask.task);
-  return { wasHeld, work: verdict === "stale" ? "stale" : "recorded" };
+  notifyWaiters(step, request.task);
+  return { wasHeld, work: status === "stale" ? "stale" : "recorded" };
 }
 
 /** Cancels any attempt started by a call that got no reply. */

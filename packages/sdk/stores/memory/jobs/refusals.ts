@@ -49,20 +49,20 @@ export function refuseAsTooSoon(delivery: Delivery, { until }: Reservation, ends
 }
 
 export function refuseAsBusy(delivery: Delivery): BeginReply {
-  const { step, ask } = delivery;
-  if (!ask.ends.busy) return { state: "busy", now: step.now };
+  const { step, ask: request } = delivery;
+  if (!request.ends.busy) return { state: "busy", now: step.now };
   recordSkip(delivery, "overlap");
-  return { state: "busy", now: step.now, retryAfterMs: ask.lockAtMostForMs + turnsAheadMs(delivery) };
+  return { state: "busy", now: step.now, retryAfterMs: request.lockAtMostForMs + turnsAheadMs(delivery) };
 }
 
 /** Staggers the retries of occurrences rejected together, because schedulers only redeliver a few times. */
-function turnsAheadMs({ step, ask }: Delivery): number {
-  const refused = "job" in ask.task ? countRefusedOccurrences(step, ask.task.job) : 0;
-  return Math.max(refused - 1, 0) * ask.lockAtMostForMs;
+function turnsAheadMs({ step, ask: request }: Delivery): number {
+  const refused = "job" in request.task ? countRefusedOccurrences(step, request.task.job) : 0;
+  return Math.max(refused - 1, 0) * request.lockAtMostForMs;
 }
 
-function recordSkip({ step, ask, task }: Delivery, why: SkipReason): void {
+function recordSkip({ step, ask: request, task }: Delivery, why: SkipReason): void {
   const { now } = step;
-  const line = { id: ask.id, why, attempt: task.attempts, fence: 0, startedAt: now, endedAt: now };
-  addRun(step, ask, { ...line, state: "skipped" }, ask.keepForMs);
+  const line = { id: request.id, why, attempt: task.attempts, fence: 0, startedAt: now, endedAt: now };
+  addRun(step, request, { ...line, state: "skipped" }, request.keepForMs);
 }

@@ -29,12 +29,12 @@ export function readRunning<Answer>(
   read: (hasEnded: HasEnded) => Answer,
 ): Reading<Answer> {
   const running: RunningAttempt[] = [];
-  const answer = read((task) => {
+  const reply = read((task) => {
     const lock = chooseLockName(task.id, task.lock);
     const id = `${runId(task.latest)} ${lock}`;
     if (now >= task.deadline || lost.includes(id)) return true;
     running.push({ id, lock, fence: task.latest.fence, ageMs: now - (task.startedAt ?? 0) });
     return false;
   });
-  return { answer, running };
+  return { answer: reply, running };
 }

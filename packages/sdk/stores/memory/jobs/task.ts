@@ -6,7 +6,7 @@ import type { Table } from "../database/table.ts";
 // A task is a job occurrence or a `once` key. Its attempts run one at a time under an ordinary lock, and its state
 // determines whether another is needed.
 //
-// Suggested reading order: begin.ts, finish.ts, carried.ts, once.ts, job.ts.
+// Suggested reading order: begin.ts, finish.ts, combined.ts, once.ts, job.ts.
 
 /** Identifies an attempt by its fencing token and its number within that lease. Both only increase. */
 export interface AttemptId {
@@ -101,21 +101,21 @@ export function hasSharedResult(task: TaskState): boolean {
 
 export function startAttempt(
   task: TaskState,
-  ask: Pick<BeginAsk, "fence" | "round" | "lock" | "lockAtMostForMs" | "fingerprint">,
+  request: Pick<BeginAsk, "fence" | "round" | "lock" | "lockAtMostForMs" | "fingerprint">,
   now: number,
 ): void {
   // A shared result survives one more attempt, but must not be mistaken for a different request's result.
-  if (!hasSharedResult(task) || task.fingerprint !== ask.fingerprint) task.sharedAttempt = 0;
+  if (!hasSharedResult(task) || task.fingerprint !== request.fingerprint) task.sharedAttempt = 0;
   task.wasInterrupted ||= task.state === "abandoned";
   task.state = "running";
   task.attempts++;
-  task.latest = { fence: ask.fence, round: ask.round };
+  task.latest = { fence: request.fence, round: request.round };
   task.begunBy = undefined;
-  task.lock = ask.lock;
+  task.lock = request.lock;
   task.startedAt = now;
-  task.deadline = now + ask.lockAtMostForMs;
+  task.deadline = now + request.lockAtMostForMs;
   // A manual run has no fingerprint, so keep the one from the trigger that claimed the occurrence.
-  if ("once" in task.id || ask.fingerprint !== "") task.fingerprint = ask.fingerprint;
+  if ("once" in task.id || request.fingerprint !== "") task.fingerprint = request.fingerprint;
 }
 
 export function isRunningFor(task: TaskState, { id }: Pick<BeginAsk, "id">): boolean {
@@ -129,8 +129,11 @@ export function discountAttempt(task: TaskState): void {
 }
 
 /** How long to retain a task whose attempt may still be running. */
-export function runningKeepMs(ask: { readonly keepForMs: number; readonly lockAtMostForMs: number }): number {
-  return Math.max(ask.keepForMs, ask.lockAtMostForMs + SPARE_MS);
+export function runningKeepMs(request: {
+  readonly keepForMs: number;
+  readonly lockAtMostForMs: number;
+}): number {
+  return Math.max(request.keepForMs, request.lockAtMostForMs + SPARE_MS);
 }
 
 /** Negative if `one` is the earlier attempt, 0 if both are the same. */

@@ -105,8 +105,8 @@ function tellWatchers(step: Step, lock: Lock, caller: Waiter | undefined): void 
   first.pollsAt = pollsAt;
   if (first === caller) return;
   notify(step, first, "first", pollsAt - step.now);
-  const deputy = isListening(step, first) ? undefined : others.find((waiter) => isListening(step, waiter));
-  if (deputy) notify(step, deputy, "first", pollsAt - step.now, "deputy");
+  const backup = isListening(step, first) ? undefined : others.find((waiter) => isListening(step, waiter));
+  if (backup) notify(step, backup, "first", pollsAt - step.now, "deputy");
 }
 
 function notify(

@@ -1,0 +1,26 @@
+import { describe, expect, it } from "vitest";
+import { compareStores } from "../memory/differential/compare.ts";
+import { SUBJECTS } from "../memory/differential/subjects.ts";
+import { withRuntime } from "./support/runtime.ts";
+import { emptySides } from "./support/sides.ts";
+
+const MOVES = 100;
+/** Set `HOLDFAST_PROPERTY_SEED` (for example, to 7) to generate different sequences. */
+const SEED = Number(process.env.HOLDFAST_PROPERTY_SEED ?? 1);
+
+const runtime = withRuntime();
+
+describe.each([
+  { state: "that stays in memory", evicts: false, seed: 2 * SEED - 1 },
+  { state: "that is evicted before each command", evicts: true, seed: 2 * SEED },
+])("an object $state", ({ evicts, seed }) => {
+  it.each(Object.entries(SUBJECTS))(
+    `%s: agrees with the memory store in ${MOVES} moves`,
+    // Shrinking a failing sequence is slow.
+    { timeout: 600_000 },
+    async (_, subject) => {
+      const report = await compareStores(subject, () => emptySides(runtime, evicts), seed, MOVES);
+      if (report) expect.fail(report);
+    },
+  );
+});

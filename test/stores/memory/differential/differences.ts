@@ -1,0 +1,175 @@
+import { lockCommands } from "../../../../packages/sdk/core/commands/lock-scripts.ts";
+import type { ListedLock } from "../../../../packages/sdk/core/commands/records.ts";
+import type { InspectReply } from "../../../../packages/sdk/core/commands/replies.ts";
+import type {
+  JobHistory,
+  JobPage,
+  TaskRecord,
+} from "../../../../packages/sdk/runs/commands/task-commands.ts";
+import { hasSubscriber } from "../../../../packages/sdk/stores/memory/database/database.ts";
+import type { Lock, Waiter } from "../../../../packages/sdk/stores/memory/lock/lock.ts";
+import {
+  findWaiter,
+  hasTimedOut,
+  isAbsent,
+  listQueue,
+} from "../../../../packages/sdk/stores/memory/lock/queue.ts";
+import { Disagreement } from "./compare.ts";
+import type { LockTrial } from "./locks/trial.ts";
+import { NAMESPACE, type Sides } from "./sides.ts";
+
+// The allowed differences between the Lua scripts and the memory store. Everything else must match.
+
+// 1. Retention. The memory store keeps data exactly as long as guaranteed. The server may keep it longer, because exact
+//    expiration would cost extra commands, but never expires it early.
+
+/** Deletes server keys for data the memory store has dropped. @throws Disagreement if a key has no TTL. */
+export function forgetOnServer({ call }: Sides, keys: readonly string[]): void {
+  if (!call || keys.length === 0 || call("EXISTS", ...keys) === 0) return;
+  for (const key of keys) {
+    if (call("PTTL", key) === -1) throw new Disagreement(`The key ${key} has no TTL.`);
+    call("DEL", key);
+  }
+}
+
+/** How much longer the server reports a stopped job's schedule. The test clock skips this period. */
+export const SCHEDULE_SPARE_MS = 900_000;
+
+/** Whether a request retries an attempt or call that the memory store no longer tracks. Such requests aren't sent. */
+export function isTooLate(trial: LockTrial, name: string, id: string): boolean {
+  const lock = trial.lock(name);
+  if (lock?.outcomes.has(id)) return false;
+  const isCancelled = (lock?.cancelled.get(id) ?? 0) > trial.sides.now;
+  return trial.outcomes.has(`${name} ${id}`) || (trial.cancelled.has(`${name} ${id}`) && !isCancelled);
+}
+
+// 2. Batches. The memory store serves all waiters that fit in one step. A script serves a limited number and leaves the
+//    rest to the next script, so it may reply before all are served. A script also removes at most 250 expired leases.
+//    No sequence has that many, so test/stopped-scripts/bounds.test.ts covers that limit.
+
+/** The smallest batch size, used when a script operates on two locks. */
+export const BATCH = 6;
+
+/** Runs extra scripts to serve the remaining batches, as a waiter told to poll would. */
+export async function finishBatches({ server }: Sides, name: string, waiters: number): Promise<void> {
+  const commands = lockCommands(server.store, NAMESPACE, undefined);
+  for (let served = 0; served < waiters; served += BATCH) await commands.inspect(name, 1, {});
+}
+
+// 3. Detecting absent waiters. The memory store knows which leases are reservations and which waiters are subscribed or
+//    polling. The scripts infer this, and after a missed reservation they only grant the lock to a waiter that polls (a
+//    liveness check). After a lease expires, the test therefore has the first live waiter send the next request, as in real
+//    use. Both stores must then skip the same dead waiters on a mutex. Ambiguous waiters are canceled before the clock
+//    advances.
+//
+// As a result, liveness checks aren't compared for frozen waiters, which have an open stream but never respond. The memory
+// store waits one claim window per frozen waiter, while the scripts wait 3/4 of a window per frozen client. The
+// simulation covers frozen clients.
+
+/** The waiter that polls after a lease has expired. */
+export function firstLiveWaiter(trial: LockTrial, lock: Lock): Waiter | undefined {
+  const step = trial.sides.step();
+  return listQueue(lock).find((waiter) => !hasTimedOut(waiter, step.now) && !isDead(trial, waiter));
+}
+
+/** Finds a waiter to cancel before the clock advances to `then`, because the stores might treat it differently. */
+export function findUnclearWaiter(trial: LockTrial, lock: Lock, then: number): Waiter | undefined {
+  const queue = listQueue(lock);
+  const expiring = lock.holders.filter(({ expiresAt }) => expiresAt <= then);
+  const looksReserved = (fence: number, expiresAt: number) =>
+    expiresAt - Math.floor(fence / 1000) <= (queue[0]?.terms.claimMs ?? 0);
+  const isClear =
+    lock.kind === "mutex" &&
+    queue[0]?.terms.channel !== undefined &&
+    expiring.every(
+      ({ isReserved, fence, expiresAt, terms }) =>
+        isReserved === looksReserved(fence, expiresAt) && terms.lockDelayMs === 0,
+    );
+  return lock.waiters.find((waiter) => {
+    // The scripts only keep a skipped waiter's position for a limited time.
+    if (waiter.isSkipped) return then - waiter.askedAt > 60_000;
+    if (expiring.length === 0) return false;
+    if (hasTimedOut(waiter, then)) return queue.length >= BATCH || queue.some((one) => isDead(trial, one));
+    return isDead(trial, waiter) && !(isClear && isAbsent({ ...trial.sides.step(), now: then }, waiter));
+  });
+}
+
+/**
+ * A skipped waiter returning to an empty queue gets a new ticket from the scripts but keeps its old one in the memory
+ * store.
+ */
+export function returnsToEmptyQueue(trial: LockTrial, name: string, attempt: string): boolean {
+  const lock = trial.lock(name);
+  if (!lock || !findWaiter(lock, attempt)?.isSkipped) return false;
+  return lock.holders.length === 0 || listQueue(lock).every((waiter) => hasTimedOut(waiter, trial.sides.now));
+}
+
+function isDead({ sides }: LockTrial, { terms }: Waiter): boolean {
+  return terms.channel !== undefined && !hasSubscriber(sides.step(), terms.channel);
+}
+
+/**
+ * Whether a message must match in both stores. The scripts also publish `ping` to detect subscribers, and send `first`
+ * to more waiters. For `first`, only the first waiter's final poll time is compared.
+ */
+export function isComparedMessage(type: string | undefined): boolean {
+  return type !== "first" && type !== "ping";
+}
+
+// 4. Minor differences.
+
+/** The server orders runs within a millisecond by ID, while the memory store orders them by arrival. */
+export const JOB_PAUSE_MS = 1;
+
+/** The server records a resize in milliseconds and assumes waiters from the same millisecond arrived before it. */
+export const RESIZE_PAUSE_MS = 1;
+
+export function comparableReply(reply: unknown): unknown {
+  if (Array.isArray(reply)) return reply.map(comparableReply);
+  // The lock scripts can't distinguish a latch from any other non-lock key.
+  if (typeof reply === "string")
+    return reply.replace(/as a latch of capacity \d+/, "by something that is not a lock");
+  return Object(reply).holders ? comparableInspection(reply as InspectReply) : reply;
+}
+
+function comparableInspection({ closedUntil, holders, waiters, ...lock }: InspectReply): unknown {
+  return {
+    ...lock,
+    // The server may still report an expired lock-delay.
+    closedUntil: closedUntil > lock.serverNow ? closedUntil : 0,
+    holders: holders.map((holder) => comparableHolder(lock.kind, holder)),
+    // See difference 3 (absent waiters).
+    waiters: waiters.map(({ gone: _, ...waiter }) => waiter),
+  };
+}
+
+export function comparableSummary({ holder, ...lock }: ListedLock): unknown {
+  return { ...lock, holder: holder && comparableHolder(lock.kind, holder) };
+}
+
+/** With more than 8 holders, the server only knows the newest ones' renewal times. */
+function comparableHolder<Holder extends { renewedAt?: number | undefined }>(
+  kind: string,
+  holder: Holder,
+): Holder {
+  return kind === "mutex" ? holder : { ...holder, renewedAt: undefined };
+}
+
+/** Results expire at an exact time. Other records may expire later on the server. */
+export function comparableTasks(reply: unknown): unknown {
+  const { records } = Object(reply) as { records?: readonly (TaskRecord | null)[] };
+  const comparable = (record: TaskRecord | null) =>
+    record?.once && record.state !== "succeeded"
+      ? { ...record, once: { ...record.once, keptUntil: 0 } }
+      : record;
+  return records ? { ...Object(reply), records: records.map(comparable) } : reply;
+}
+
+/** Skipped deliveries can make a history outlive its job. The server may then derive the last success from the runs. */
+export function comparableJobReply(reply: unknown): unknown {
+  const { jobs, runs, lastSucceededAt } = Object(reply) as Partial<JobPage & JobHistory>;
+  if (jobs) return { ...Object(reply), jobs: jobs.map(comparableJobReply) };
+  if (!runs) return reply;
+  const successes = runs.map(({ state, endedAt }) => (state === "succeeded" ? (endedAt ?? 0) : 0));
+  return { ...Object(reply), lastSucceededAt: lastSucceededAt ?? (Math.max(0, ...successes) || null) };
+}

@@ -1,0 +1,129 @@
+import type { LockCommands } from "../../../../../packages/sdk/core/commands/lock-commands.ts";
+import { lockCommands } from "../../../../../packages/sdk/core/commands/lock-scripts.ts";
+import { combinedJobCommands } from "../../../../../packages/sdk/cron/commands/combined-commands.ts";
+import { storeCommands } from "../../../../../packages/sdk/cron/commands/store-commands.ts";
+import { type OnceCommands, onceCommands } from "../../../../../packages/sdk/once/commands/once-commands.ts";
+import type { CombinedJobCommands } from "../../../../../packages/sdk/runs/commands/combined-job-commands.ts";
+import {
+  jobKeys,
+  jobLock,
+  listKeys,
+  onceChannel,
+  taskKeys,
+  taskLock,
+} from "../../../../../packages/sdk/runs/commands/keys.ts";
+import type { CronCommands, Task } from "../../../../../packages/sdk/runs/commands/task-commands.ts";
+import { names } from "../../../../../packages/sdk/stores/memory/database/names.ts";
+import { histories } from "../../../../../packages/sdk/stores/memory/jobs/history.ts";
+import { jobs } from "../../../../../packages/sdk/stores/memory/jobs/job.ts";
+import { findTask } from "../../../../../packages/sdk/stores/memory/jobs/task.ts";
+import { findHolder } from "../../../../../packages/sdk/stores/memory/lock/holders.ts";
+import { findLock } from "../../../../../packages/sdk/stores/memory/lock/lock.ts";
+import { agree, sendToBoth } from "../compare.ts";
+import {
+  comparableJobReply,
+  comparableTasks,
+  forgetOnServer,
+  JOB_PAUSE_MS,
+  SCHEDULE_SPARE_MS,
+} from "../differences.ts";
+import { NAMESPACE, type Sides } from "../sides.ts";
+
+export const JOB = "report";
+
+interface Commands {
+  readonly cron: CronCommands;
+  readonly carried: CombinedJobCommands;
+  readonly once: OnceCommands;
+  readonly locks: LockCommands;
+}
+
+/** State for one sequence of moves on a job's occurrences or on `once` keys. */
+export class JobTrial {
+  readonly sides: Sides;
+  readonly tasks: readonly Task[];
+  /** The fencing token of each delivery that got its lock. */
+  readonly fences = new Map<string, number>();
+  /** The attempt number each `once` call started when it acquired its lock. */
+  readonly attempts = new Map<string, number>();
+
+  constructor(sides: Sides, tasks: readonly Task[]) {
+    this.sides = sides;
+    this.tasks = tasks;
+  }
+
+  async listen(): Promise<void> {
+    for (const side of [this.sides.memory, this.sides.server])
+      for (const task of this.tasks) await side.listen(onceChannel(taskLock(task)), true);
+  }
+
+  /** Sends a request to both stores and compares replies, notifications, tasks, and history. */
+  async send<T>(request: (commands: Commands) => Promise<T>): Promise<T | string> {
+    const { sides } = this;
+    const [memory, server] = await sendToBoth(sides, ({ store }) =>
+      request({
+        cron: storeCommands(store, NAMESPACE),
+        carried: combinedJobCommands(store, NAMESPACE, undefined),
+        once: onceCommands(store, NAMESPACE, undefined),
+        locks: lockCommands(store, NAMESPACE, undefined),
+      }),
+    );
+    agree("the replies", comparableJobReply(memory), comparableJobReply(server));
+    agree("the notifications", await sides.memory.received(), await sides.server.received());
+    await this.passTime(JOB_PAUSE_MS);
+    return memory;
+  }
+
+  async passTime(ms: number): Promise<void> {
+    const { sides, tasks } = this;
+    sides.now += ms;
+    const { until = 0 } = jobs(sides.step()).get(JOB)?.schedule ?? {};
+    if (until <= sides.now) sides.now = Math.max(sides.now, until + SCHEDULE_SPARE_MS);
+    this.#forget();
+
+    const look = await sendToBoth(sides, ({ store }) =>
+      storeCommands(store, NAMESPACE).look({ tasks, results: true, details: true }, {}),
+    );
+    agree("the tasks", comparableTasks(look[0]), comparableTasks(look[1]));
+    if (tasks.some((task) => "once" in task)) return;
+    const history = await sendToBoth(sides, ({ store }) =>
+      storeCommands(store, NAMESPACE).history({ job: JOB, limit: 3 }, {}),
+    );
+    agree("the history", comparableJobReply(history[0]), comparableJobReply(history[1]));
+  }
+
+  /** Whether a lease has ended and its lock, though still in use, no longer tracks it. See `differences.ts`. */
+  isTooLate(name: string, id: string): boolean {
+    const lock = findLock(this.sides.step(), name);
+    return lock !== undefined && this.fences.has(id) && !findHolder(lock, id) && !lock.outcomes.has(id);
+  }
+
+  /** Times when the memory store's data expires or changes state. */
+  deadlines(): number[] {
+    const step = this.sides.step();
+    const job = jobs(step).get(JOB);
+    const tasks = this.tasks.flatMap((task) => findTask(step, task) ?? []);
+    const ofJob = [
+      job?.start?.until,
+      job?.arrival?.until,
+      job?.keptUntil,
+      histories(step).get(JOB)?.keptUntil,
+    ];
+    return [
+      ...tasks.flatMap(({ deadline, keptUntil }) => [deadline, keptUntil]),
+      ...ofJob.map((time = 0) => time),
+    ];
+  }
+
+  #forget(): void {
+    const step = this.sides.step();
+    const [record = "", ...history] = jobKeys(NAMESPACE, JOB);
+    const locks = [jobLock(JOB), ...this.tasks.map(taskLock)];
+    forgetOnServer(this.sides, [
+      ...this.tasks.flatMap((task) => (findTask(step, task) ? [] : taskKeys(NAMESPACE, task).slice(0, 1))),
+      ...locks.flatMap((name) => (names(step).get(name) ? [] : `${NAMESPACE}:{${name}}`)),
+      ...(jobs(step).get(JOB) ? [] : [record, ...listKeys(NAMESPACE)]),
+      ...(histories(step).get(JOB) ? [] : history),
+    ]);
+  }
+}

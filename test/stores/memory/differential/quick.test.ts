@@ -1,0 +1,3 @@
+import { compareSeeds } from "./seeds.ts";
+
+compareSeeds(6, 150);

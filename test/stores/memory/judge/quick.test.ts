@@ -1,3 +1,0 @@
-import { judgeSeeds } from "./seeds.ts";
-
-judgeSeeds(6, 150);
