@@ -29,7 +29,7 @@ it("refuses a missing `locks`", () => {
 });
 
 it.each([
-  ["the options .* must be an object", [null, 1]],
+  ["createLockManager options must be an object", [null, 1]],
   ["unknown option", [{ ttl: 1 }, { waitMs: 10 }]],
   ["ttlMs .* 10 to 86400000", [0, 9, 86_400_001, 10.5, "1000", Number.NaN].map((ttlMs) => ({ ttlMs }))],
   ["claimMs .* 100 to 60000", [{ claimMs: 99 }, { claimMs: 60_001 }]],

@@ -148,6 +148,6 @@ it("finds holders at the same time, and a fencing token that did not increase", 
   const overlapping = [hold(9, 20, 2, 2), hold(0, 10, 1, 3)];
   expect(violationsIn(overlapping)).toEqual([expect.stringMatching(/relied on "name" from 9 .* while/)]);
   expect(violationsIn([hold(0, 10, 7), hold(20, 30, 6)])).toEqual([
-    expect.stringMatching(/fence 6 .* after/),
+    expect.stringMatching(/fencing token 6 .* after/),
   ]);
 });
