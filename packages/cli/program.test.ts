@@ -46,7 +46,7 @@ describe("mistakes exit with 64, without a request", () => {
     [["lock", "x", "--kind", "semaphore", "--permits", "0", "--", "true"], /integer from 1/],
     [["lock", "x", "--kind", "spin", "--", "true"], /mutex, read, write, semaphore/],
     [["lock", "x", "--nope", "--", "true"], /unknown option '--nope'/],
-    [["ls", "--", "true"], /Only lock and run accept a command to execute/],
+    [["ls", "--", "true"], /Only "lock" and "run" accept a command to execute/],
     [["lss"], /unknown command 'lss'/],
     [["ls", "--watch", "30d"], /between 100ms and 24d/],
     [["run", "--job", "x", "--schedule", "0 99 * * *", "--", "true"], /hour field/],

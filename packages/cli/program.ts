@@ -90,7 +90,7 @@ function program(given: Given): Command {
     .showHelpAfterError("Try --help.")
     .hook("preAction", (_root, command) => {
       if (given.command !== undefined && !RUNNING.includes(command.name()))
-        throw usage("Only lock and run accept a command to execute. Remove -- and everything after it.");
+        throw usage('Only "lock" and "run" accept a command to execute. Remove -- and everything after it.');
     })
     .configureOutput({ outputError: (text, write) => write(text.replace(/^error: /, "holdfast: ")) })
     .addHelpText("after", HELP);

@@ -134,7 +134,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
         const pending = new Promise((resolve) => setTimeout(resolve, 5000, "still pending"));
         return Promise.race([inFrame.take(`${name}-later`, {}).catch(({ message }) => message), pending]);
       }, name);
-      expect(outcome).toContain("this client's page was removed");
+      expect(outcome).toContain("this client's frame was removed");
       await until(name, { held: false }, SOON_MS);
     });
 

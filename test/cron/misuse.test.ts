@@ -107,10 +107,7 @@ describe("other functions of cron", () => {
   it("createCron and createOnce check their options", () => {
     for (const make of [createCron, createOnce]) {
       expectThrownMistake(() => make({ store: undefined } as never), /needs a store/);
-      expectThrownMistake(
-        () => make({ locks: {} } as never),
-        /needs the lock client's store: \{ locks, store \}/,
-      );
+      expectThrownMistake(() => make({ locks: {} } as never), /if you pass locks, also pass their store/);
       expectThrownMistake(
         () => make({ store, nmespace: "x" } as never),
         /unknown create(Cron|Once) option "nmespace"/,
@@ -121,7 +118,7 @@ describe("other functions of cron", () => {
       expectThrownMistake(() => make({ store, clock: {} as never }), /^clock must have/);
     }
     for (const make of [createCronOver, createOnceOver]) {
-      expectThrownMistake(() => make({ commands: storeCommands(store) } as never), /a backend needs locks/);
+      expectThrownMistake(() => make({ commands: storeCommands(store) } as never), /backend.locks must be/);
       expectThrownMistake(() => make({} as never, { store } as never), /unknown .* option "store"/);
     }
     expectThrownMistake(() => storeCommands({} as never), /needs a store/);

@@ -18,7 +18,7 @@ Shows the lock's leases, asks for confirmation, and revokes only the leases show
 With --yes, revokes all leases, or only the one selected by --fence. The holder finds out on its next request. Until
 then, only the fencing token prevents stale writes.
 
-A once key isn't cleared while a call with that key is running. --forget-request reads the caller's identity from
+A once() key isn't cleared while a call with that key is running. --forget-request reads the caller's identity from
 stdin: the request's full Authorization header, or the value that your scope function returns.
 
 The reason is recorded only if you connect through the lock service, not directly to a database.
@@ -33,9 +33,9 @@ Examples:
 export function breakCommand(parent: Command): void {
   const command = parent
     .command("break")
-    .description("force release a lock, or clear a once key")
+    .description("force release a lock, or clear a once() key")
     .argument("[name]", "lock name")
-    .option("--forget <key>", "clear a once key so that the next call with that key runs again")
+    .option("--forget <key>", "clear a once() key so that the next call with that key runs again")
     .option("--forget-request <key>", "like --forget, for the request with this Idempotency-Key")
     .requiredOption("--reason <text>", "reason to record in the history and the audit log")
     .option(
@@ -77,6 +77,6 @@ function breakName(name: string, options: BreakOptions): Promise<void> {
     // This is only a hint, so a failure mustn't change the exit code.
     for (const { key, state, retryStatus } of await findKeys(once, name).catch(() => []))
       if (state === "remembered" || retryStatus !== undefined)
-        printMessage(`"${printable(key)}" is a stored once key. To let it run again, pass it to --forget.`);
+        printMessage(`"${printable(key)}" is a once() key. To run its call again, clear it with --forget.`);
   });
 }

@@ -23,7 +23,7 @@ export interface BreakOptions extends ConnectOptions {
 }
 
 export async function forgetOnceKey(key: string, options: BreakOptions): Promise<void> {
-  if (!canBeKey(key)) throw usage(`A once key must be 1 to ${TASK_LIMITS.keyLength} characters.`);
+  if (!canBeKey(key)) throw usage(`A once() key must be 1 to ${TASK_LIMITS.keyLength} characters.`);
   const state = await connected(options, ({ once }) => forget(once, key, options));
   if (state === "free" && keyOfLock(key) !== undefined)
     printMessage('If "once:" is not part of the key that your application uses, omit that prefix.');

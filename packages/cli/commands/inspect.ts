@@ -24,7 +24,7 @@ interface InspectOptions extends ShowOptions {
 
 const EXAMPLES = `
 --request reads the caller's identity from stdin: the request's full Authorization header, or the value that your
-scope function returns. If a once key starts with a dash, prefix it with "once:".
+scope function returns. If a once() key starts with a dash, prefix it with "once:".
 
 Examples:
   holdfast inspect deploy --watch 500ms
@@ -37,10 +37,10 @@ Examples:
 export function inspectCommand(parent: Command): void {
   const command = parent
     .command("inspect")
-    .description("show a lock's holders and waiters, or the stored state of a once key")
-    .argument("[name]", "lock name or once key")
+    .description("show a lock's holders and waiters, or the stored state of a once() key")
+    .argument("[name]", "lock name or once() key")
     .option("--request <key>", "look up a request by its Idempotency-Key instead of passing a name")
-    .option("--result", "include the stored result of the once key or request")
+    .option("--result", "include the stored result of the once() key or request")
     .addHelpText("after", EXAMPLES);
   addShowOptions(command).action(async (name: string | undefined, options: InspectOptions) => {
     const { request } = options;
@@ -70,7 +70,7 @@ async function showName({ locks, once }: Connection, name: string, options: Insp
   const isOnlyKey = canBeKey(name) && !(await once.mayRead(name)) && (await once.mayRead(ownLock));
   let hasWarned = false;
   function warn(why: string): void {
-    if (!hasWarned) printMessage(`Can't check whether this is a once key: ${why}`);
+    if (!hasWarned) printMessage(`Can't check whether this is a once() key: ${why}`);
     hasWarned = true;
   }
 

@@ -47,7 +47,7 @@ export function keysCommand(parent: Command): void {
     .requiredOption("--label <text>", "description of what the key is for")
     .requiredOption(
       "--scope <scope>",
-      `${SCOPES.join(", ")} (repeatable; no scope implies another)`,
+      `${SCOPES.join(", ")} (repeatable; scopes don't include each other)`,
       addScope,
     )
     .option("--prefix <text>", "restrict to lock names with this prefix (repeatable; default: all)", add)

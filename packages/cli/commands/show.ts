@@ -18,8 +18,8 @@ export interface ShowOptions extends ConnectOptions {
 }
 
 const LS_EXAMPLES = `
-Free locks that were held in the last minute are also listed, unless you use --watch through a lock service.
-A once key is listed only while its call is running.
+Free locks that were held in the last minute are also listed, except with --watch when connected to a lock service.
+A once() key is listed only while its call is running.
 
 Examples:
   holdfast ls --prefix invoice: --watch

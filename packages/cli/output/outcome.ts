@@ -20,7 +20,7 @@ export function outcomeMessages(outcome: Outcome<void>, start: Start): string[] 
   if (lateMs !== undefined)
     messages.push(
       `this run is off schedule: it started ${span(lateMs - (lateMs % MINUTE_MS))} after the last scheduled time. ` +
-        "If the scheduler was on time, it uses a different time zone. Pass that zone with --time-zone.",
+        "If the scheduler wasn't delayed, it probably uses a different time zone. Pass that zone with --time-zone.",
     );
   if (outcome.outcome === "ran" && !outcome.recorded)
     messages.push(

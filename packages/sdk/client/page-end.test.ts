@@ -188,7 +188,7 @@ it("the client of a removed frame refuses a call at once, since its timers no lo
   client.acquire("a").catch(onError);
   await vi.advanceTimersByTimeAsync(0);
   expect(onError.mock.lastCall).toMatchObject([
-    { code: "invalid-argument", message: expect.stringContaining("this client's page was removed") },
+    { code: "invalid-argument", message: expect.stringContaining("this client's frame was removed") },
   ]);
 });
 

@@ -49,7 +49,7 @@ export function resolveLocks<Locks extends Mutexes>(
   if ("url" in given || "token" in given)
     return create(className, { store: restStore({ url: given.url, token: given.token }) });
   throw wrongClient(
-    `${className} needs an @upstash/redis client (with URL and token), { url, token }, locks, or a store like ` +
+    `${className} needs a configured @upstash/redis client, { url, token }, a lock client, or a store like ` +
       "upstashStore(client) from holdfast/upstash or ioredisStore(client) from holdfast/redis",
     source,
   );

@@ -56,7 +56,7 @@ export function warnWithoutWaitUntil(apiName: string, waitUntil: WaitUntil | und
 function lambdaWarning(apiName: string): string {
   return (
     `${apiName} has pending background work and no waitUntil. Lambda freezes that work when the handler returns, so ` +
-    `a lock can stay held until its lease expires. ${waitUntilAdvice(apiName, "…")}, with a function that collects the ` +
+    `a lock can stay held until its lease expires. ${waitUntilAdvice(apiName, "…")}. Have waitUntil collect the ` +
     "promises, and await them before the handler returns."
   );
 }
@@ -66,7 +66,7 @@ function waitUntilAdvice(apiName: string, otherOptions: string): string {
   const isClass = /^[A-Z]/.test(apiName);
   return isClass
     ? `Replace ${apiName}'s Redis client with createLocks({ ${otherOptions}, waitUntil })`
-    : `Add it to the options: ${apiName}({ …, waitUntil })`;
+    : `Call ${apiName}({ …, waitUntil })`;
 }
 
 function lacksWaitUntil(waitUntil: WaitUntil | undefined): boolean {

@@ -253,9 +253,9 @@ function buildLocks(connection: Connection, options: ClientOptions): Locks {
  * ```
  */
 export function createLocksOver(connection: Connection, options: ClientOptions = {}): Locks {
-  const { commands, subscribe, revocable } = checkKnown(connection, CONNECTION_KEYS, "connection part");
+  const { commands, subscribe, revocable } = checkKnown(connection, CONNECTION_KEYS, "connection option");
   if ((typeof commands !== "object" && typeof commands !== "function") || commands === null)
-    throw invalid("createLocksOver needs a connection with commands.");
+    throw invalid("createLocksOver: connection.commands must be an object.");
   for (const [part, fn] of Object.entries({ subscribe, revocable }))
     if (fn !== undefined && typeof fn !== "function") throw invalid(`${part} must be a function.`);
   return buildLocks(connection, checkKnown(options, CLIENT_OPTIONS, "createLocksOver option"));

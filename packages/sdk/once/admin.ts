@@ -82,7 +82,7 @@ export const NOT_FORGOTTEN: Readonly<Record<Exclude<ForgetResult, "forgotten">, 
   free: "Nothing is stored for this key.",
   running:
     "A call with this key is running, so nothing was cleared. A crashed call counts as running until its lockAtMostForMs has passed.",
-  changed: "Another call with this key has since run, so nothing was cleared.",
+  changed: "Another call with this key ran in the meantime, so nothing was cleared.",
 };
 
 /**

@@ -35,7 +35,7 @@ export async function forget<T>(
   const params = { once: checkKey(key), id: randomToken(clock) };
   const { onlyIf } = checkKnown(options, ["onlyIf"], "once.forget option");
   checkFunction("onlyIf", onlyIf);
-  if (!commands.forget) throw invalid("once.forget needs a backend with a forget command.");
+  if (!commands.forget) throw invalid("once.forget needs backend.commands.forget.");
   if (!onlyIf) return withKeyInErrors(key, commands.forget(params, {}));
 
   const record = await read(context, key);

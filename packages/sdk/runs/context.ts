@@ -116,7 +116,7 @@ export function createStoreContext<Commands extends TaskCommands>(
   checkKeepsValues(apiName, store);
   // Records would go to the default store, which may not be the database the locks use.
   if (locks !== undefined && !("store" in options))
-    throw invalid(`${apiName} needs the lock client's store: { locks, store }.`);
+    throw invalid(`${apiName}: if you pass locks, also pass their store.`);
   const namespace = chooseNamespace(apiName, store, namespaceOption);
   const commands = namespace.bind((name) => createCommands(store, name, locks));
   if (locks !== undefined) return createContext(apiName, { commands, locks }, rest);
@@ -132,7 +132,7 @@ export function createStoreContext<Commands extends TaskCommands>(
 
 /** Like `createStoreContext`, for any backend. */
 export function backendContext(apiName: string, backend: CronBackend, options: CronClientOptions): Context {
-  checkKnown(backend, ["commands", "locks"], "backend part");
+  checkKnown(backend, ["commands", "locks"], "backend option");
   return createContext(apiName, backend, checkKnown(options, CLIENT_OPTIONS, `${apiName} option`));
 }
 
@@ -146,7 +146,7 @@ function createContext<Commands>(
   checkFunction("onEvent", onEvent);
   checkFunction("waitUntil", waitUntil);
   for (const [name, part] of Object.entries({ commands, locks }))
-    if (typeof part !== "object" || part === null) throw invalid(`a backend needs ${name}.`);
+    if (typeof part !== "object" || part === null) throw invalid(`backend.${name} must be an object.`);
   if (host !== undefined) checkText("host", host, TASK_LIMITS.hostLength);
   const open = createOpenRuns(apiName, clock, ownLocks);
   return {

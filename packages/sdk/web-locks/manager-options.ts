@@ -43,7 +43,7 @@ export interface ManagerOptions {
 export function checkManagerOptions(locks: unknown, given: LockManagerOptions = {}): ManagerOptions {
   const below = locks as Partial<LocksBelow> | null | undefined;
   if (typeof below?.readWrite !== "function" || typeof below.list !== "function")
-    throw new TypeError("createLockManager needs locks, such as from createLocks({ store }).");
+    throw new TypeError("createLockManager needs a lock client, such as createLocks().");
   if (typeof given !== "object" || given === null)
     throw new TypeError("createLockManager options must be an object.");
   for (const option of Object.keys(given))

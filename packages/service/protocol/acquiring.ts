@@ -70,7 +70,7 @@ export const acquireBody = z
       .boolean()
       .default(true)
       .describe(
-        "Whether to wait in FIFO order. If false, the request takes free capacity ahead of the queue.",
+        "Whether to wait in FIFO order. If false, the request skips the queue when capacity is available.",
       ),
     maxWaiters: within(LIMITS.maxWaiters)
       .optional()
@@ -120,7 +120,7 @@ export const lease = z
     mode,
     expiresAt: moment.describe("When the lease expires, according to the service's clock."),
     remainingMs: duration.describe(
-      "How long you can rely on the lease, by your own clock, starting `waitedMs` after you sent the request.",
+      "How long you can rely on the lease. On your own clock, count from the time you sent the request plus `waitedMs`.",
     ),
     waitedMs: duration.describe("How long the service spent on the request."),
     ttlMs,

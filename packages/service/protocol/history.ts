@@ -98,7 +98,7 @@ export const stuck = z
         ),
       mostWaited: few(lockRow).describe("The longest queues."),
       longestHeld: few(lockRow).describe(
-        "A shared lock is ranked by the holder whose lease expires first, which may not be its oldest holder.",
+        "The longest-held locks. A shared lock is ranked by its first lease to expire, which may not be its oldest.",
       ),
       ...freshness,
     }),

@@ -37,7 +37,7 @@ const known = {
     .nullable()
     .optional()
     .describe(
-      "The latest scheduled time whose run succeeded, or null if unknown. Runs identified by ID use their start time.",
+      "The latest scheduled time whose run succeeded, or null if unknown. For a run with only an ID, its start time.",
     ),
   lastFailedAt: moment.nullable().optional(),
   lastError: z.string().nullable().optional().describe("The error from the most recent failure."),
@@ -73,7 +73,7 @@ export const jobHistory = z
     missed: z
       .array(moment)
       .describe(
-        "Scheduled times with no delivery, between or after the listed runs. Up to 100, newest first.",
+        "Scheduled times when the job wasn't triggered, between or after the listed runs. Up to 100, newest first.",
       ),
     runs: z.array(run).describe("Newest first."),
   })
@@ -116,7 +116,7 @@ export const againBody = z
 const state = z
   .enum(["reopened", "succeeded", "running", "unknown"])
   .describe(
-    "`reopened` means the occurrence will run on its next delivery. Other values explain why nothing changed.",
+    "`reopened` means the occurrence will run the next time it's triggered. Other values explain why nothing changed.",
   );
 
 export const againAnswer = z.object({ state }).openapi("RanAgain");

@@ -205,7 +205,9 @@ export const lockPage = z
     inspections: z
       .array(inspection)
       .optional()
-      .describe("Only set with `details=true`, in which case the rows of an unsorted list omit `holder`."),
+      .describe(
+        "Each lock's full state. Only set with `details=true`, which also omits `holder` from an unsorted list's rows.",
+      ),
     cursor: z.string().optional().describe("The cursor for the next page. Omitted on the last page."),
   })
   .openapi("LockPage");

@@ -99,7 +99,7 @@ export const finishBody = z
     keepForMs: z
       .union([z.literal(0), attempt.keepForMs])
       .describe(
-        "0 shares the result with waiting calls without keeping it. Only a successful `once` call can use 0.",
+        "If 0, the result is shared with waiting calls but not kept. Only a successful `once` call can use 0.",
       ),
     state: z.enum(["succeeded", "failed", "abandoned", "withdrawn"]),
     result,
@@ -109,7 +109,7 @@ export const finishBody = z
   })
   .refine(({ keepForMs, task, state }) => keepForMs > 0 || ("once" in task && state === "succeeded"), {
     path: ["keepForMs"],
-    message: "can be 0 only for a successful once call",
+    message: "can be 0 only for a successful once() call",
   })
   .openapi("FinishTask");
 
@@ -172,7 +172,7 @@ const onceDetails = z
       .object({ attempt: z.int(), fingerprint: z.string() })
       .optional()
       .describe(
-        "Set if the result is only shared with calls that waited for this attempt, rather than kept.",
+        "Set if the result isn't kept and is only shared with the calls that waited for this attempt.",
       ),
     keptUntil: moment.optional().describe("When the record expires. Set if details were requested."),
   })

@@ -132,7 +132,7 @@ export const hashing: Check = {
     const answer = await evaluate(context, "return redis.sha1hex('abc')");
     if ("result" in answer && answer.result === DIGEST_OF_ABC) return success("redis.sha1hex is available");
     const without =
-      "Without sha1hex, locking works, but update, jobs, inspect, list, and the dashboard fail.";
+      "Without sha1hex, locking works, but update(), inspect(), list(), jobs, and the dashboard fail.";
     if ("error" in answer && !/sha1hex|attempt to call/i.test(answer.error))
       return refused(context.namespace, "warning", answer.error);
     return {

@@ -47,7 +47,7 @@ function tooLarge(passed: number, size: number, error: string): Finding {
     status: TOO_LARGE.test(error) ? "problem" : "unknown",
     severity: passed > 0 ? "none" : "warning",
     found: `${passed > 0 ? `${inWords(passed)} succeeded, ` : ""}${inWords(size)} failed: ${error}`,
-    cure: "Only requests for about 100 locks with long names need a higher limit.",
+    cure: "You only need a higher limit if one request covers about 100 locks with long names.",
     data: { bytes: passed },
   };
 }

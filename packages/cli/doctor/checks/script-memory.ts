@@ -13,7 +13,7 @@ return #kept
  * `acquireAll` with 100 locks, and a 1,000-write transaction. `cure` applies if the server allows less.
  */
 const NEEDS = [
-  { kB: 100, severity: "error", cure: "Raise the server's script memory limit, or any lock may fail." },
+  { kB: 100, severity: "error", cure: "Any lock may fail. Raise the server's script memory limit." },
   {
     kB: 1400,
     severity: "warning",

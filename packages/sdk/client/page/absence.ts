@@ -44,7 +44,7 @@ export class Absence {
   async wait(options: RunOptions, waits: boolean): Promise<void> {
     // Another page can still call a removed frame's client, but its timers never fire.
     if (globalThis.document?.defaultView === null)
-      throw invalid("this client's page was removed. Create a client in the page that uses it.");
+      throw invalid("this client's frame was removed. Create a client in the calling page.");
     const { signal, budgetMs = Number.POSITIVE_INFINITY, patienceMs = budgetMs } = options;
     const limitMs = waits ? Math.min(patienceMs, budgetMs) : budgetMs;
     if (!(await raceTimeout(systemClock, limitMs, this.#over, signal)))

@@ -53,7 +53,7 @@ export class Redlock extends ErrorEmitter<"error"> {
     if (this.clients.size === 0) throw invalid("Redlock needs at least one client.");
     for (const client of this.clients) {
       const locks = resolveLocks("Redlock", client, createLocksFor);
-      if (typeof locks.acquireAll !== "function") throw invalid("Redlock needs locks from createLocks.");
+      if (typeof locks.acquireAll !== "function") throw invalid("Redlock needs a createLocks() client.");
       this.#locks.set(client, locks);
     }
   }

@@ -101,7 +101,7 @@ const KINDS: Readonly<Record<string, readonly [string, (word: string) => boolean
 function findConflict(options: string, rest: readonly string[]): string | undefined {
   // Redis does accept a comparison such as IFEQ if it comes before NX or XX.
   if (/[NX]X.* IF/.test(options)) return "cannot have a comparison after NX or XX";
-  if (options.includes("INCR") && rest.length > 2) return "can have only one pair with INCR";
+  if (options.includes("INCR") && rest.length > 2) return "allows only one member with INCR";
   if (options.includes("IDMP") && rest[0] !== "*") return 'needs the ID "*" with IDMP or IDMPAUTO';
   if (options.includes("LIMIT") && !options.includes("~"))
     return 'needs "~" after MAXLEN or MINID to use LIMIT';

@@ -42,7 +42,9 @@ export function readWriteLock(context: LocksContext, name: string): ReadWriteLoc
 
   const convertTo = (mode: LeaseMode) => async (lease: Lease) => {
     if (!isHeldLease(lease) || lease.name !== name || !lease.leaseState.mayBeReadWrite)
-      throw invalid(`expected a non-nested lease on the read/write lock ${JSON.stringify(name)}.`);
+      throw invalid(
+        `pass a lease on the read/write lock ${JSON.stringify(name)}, acquired without the within option.`,
+      );
     lease.checkHeld();
     context.closing.check();
     // Use the lease's own client, because this one may use a different namespace or database.

@@ -121,9 +121,7 @@ function parseUpdate(context: ClientContext, key: string, fn: UpdateFunction, in
   const own = ["valueTtlMs", "initialValueTtlMs", "lock", "release"];
   const options = parseOptions(rest, context.defaults, true, own);
   if (options.attemptId !== undefined || options.within !== undefined)
-    throw invalid(
-      "update doesn't support attemptId or within, because it can't share a lease that it releases on write.",
-    );
+    throw invalid("update doesn't support the attemptId or within option: it needs its own lease.");
   return { name, ttls: { valueTtlMs, initialValueTtlMs }, release: parseRelease(context, release), options };
 }
 

@@ -17,7 +17,7 @@ import { LeaseTimer } from "./lease-timer.ts";
 export type LeaseOrigin = "granted" | "adopted";
 
 const CLOSED = "its client was closed";
-const REVOKED = "its client was closed or released all its leases";
+const REVOKED = "its client was closed or has released all leases";
 
 /** Abort reasons created by `close()`. Derived signals share the same reason. */
 const closeReasons = /* @__PURE__ */ new WeakMap<object, LeaseState>();

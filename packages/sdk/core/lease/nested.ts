@@ -40,7 +40,7 @@ export async function nest(
 /** @throws HoldfastError `invalid-argument` if `value` isn't a Holdfast lease. */
 export function outermost(value: Lease): HeldLease {
   const lease = (value as { [OUTERMOST]?: Lease } | null)?.[OUTERMOST] ?? value;
-  if (!isHeldLease(lease)) throw invalid("within must be a Holdfast lease.");
+  if (!isHeldLease(lease)) throw invalid("the within option must be a lease.");
   return lease;
 }
 

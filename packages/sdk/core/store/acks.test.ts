@@ -131,7 +131,7 @@ describe("acks", () => {
 
   it.each<[unknown, string]>([
     [{ timeoutMs: 300 }, "acks.replicas"],
-    [{ replicas: 0, timeoutMs: 300 }, "acks.replicas must be a whole number from 1 to 100 (0 with fsync)"],
+    [{ replicas: 0, timeoutMs: 300 }, "acks.replicas must be a whole number from 1 to 100 (or 0 with fsync)"],
     [{ replicas: -1, timeoutMs: 300, fsync: true }, "from 0 to 100"],
     [{ replicas: 101, timeoutMs: 300 }, "from 1 to 100"],
     [{ replicas: 1 }, "acks.timeoutMs"],

@@ -50,7 +50,7 @@ export function parseAcks(options: AcksOptions | undefined, timeoutMs: number): 
   const { onTooFew = "fail", fsync = false, ...acks } = checkKnown(options, known, "acks option");
   checkFlag("acks.fsync", fsync);
   if (onTooFew !== "fail" && onTooFew !== "warn") throw invalid('acks.onTooFew must be "fail" or "warn".');
-  checkWhole("acks.replicas", acks.replicas, fsync ? 0 : 1, 100, "", fsync ? "" : " (0 with fsync)");
+  checkWhole("acks.replicas", acks.replicas, fsync ? 0 : 1, 100, "", fsync ? "" : " (or 0 with fsync)");
   checkMs("acks.timeoutMs", acks.timeoutMs, 1, Math.floor(timeoutMs / 2), " (half the store's timeoutMs)");
   const wanted = { ...acks, onTooFew, fsync };
   return {

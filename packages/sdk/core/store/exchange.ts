@@ -87,7 +87,7 @@ function supportsNoStore(): boolean {
 export const platformFetch: typeof globalThis.fetch = (input, init) => {
   if (typeof globalThis.fetch !== "function")
     throw invalid(
-      "there is no fetch here. Jest's jsdom environment has none: use the node environment, or pass the fetch option.",
+      "there is no fetch here. Pass the fetch option or, in Jest, use the node environment instead of jsdom.",
     );
   return globalThis.fetch(input, init);
 };

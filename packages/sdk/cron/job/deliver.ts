@@ -79,7 +79,7 @@ function warnGuessedZone({ task }: ParsedRun): void {
   console.warn(
     `holdfast: the job ${JSON.stringify(task.job)} started at ${task.occurrence}, which doesn't match ` +
       "its schedule in UTC. The scheduler may use another time zone, so this is treated as a separate run. A " +
-      "duplicate at this time would run too. Set timeZone to the scheduler's zone, even if it's UTC.",
+      "duplicate trigger would also run. Set timeZone to the scheduler's zone, even if it's UTC.",
   );
 }
 
@@ -87,7 +87,7 @@ function warnGuessedZone({ task }: ParsedRun): void {
 async function reopen(context: Context, { task, plan, fingerprint }: ParsedRun): Promise<void> {
   const { commands } = context;
   if (!commands.reopen)
-    throw invalid("force needs a backend with a reopen command: add one, or pass a new occurrence.");
+    throw invalid("force needs backend.commands.reopen. Implement it, or pass a new occurrence.");
   // An occurrence with this ID may belong to a different schedule.
   const known = fingerprint === "" ? undefined : await createStartRequests(context, plan).precheck();
   if (known?.state === "mismatch") throw mismatchError(plan);

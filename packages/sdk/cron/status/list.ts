@@ -32,6 +32,6 @@ export async function listJobs({ commands }: Context, options: StatusOptions = {
 
 export async function removeJob({ commands }: Context, name: string): Promise<boolean> {
   const job = checkJob(name);
-  if (!commands.removeJob) throw invalid("cron.remove needs a backend with a removeJob command: add one.");
+  if (!commands.removeJob) throw invalid("cron.remove needs backend.commands.removeJob. Implement it.");
   return commands.removeJob({ job }, {});
 }

@@ -23,7 +23,7 @@ describe("the text of an error", () => {
     ["that is empty", "", "Error"],
     ["that is undefined", undefined, "undefined"],
     ["that is a plain object", { message: "no such table", request: "s3cret" }, "Error: no such table"],
-    ["that cannot be read", Object.create(null), "an error without a text"],
+    ["that cannot be read", Object.create(null), "an error with no message"],
     [
       "with a chain of causes",
       because(

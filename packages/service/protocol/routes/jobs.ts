@@ -20,13 +20,13 @@ export const jobRoutes = {
     request: { body: body(tasks.finishBody) },
     responses: { 200: json(tasks.finishAnswer, "Whether the outcome was recorded.") },
   }),
-  forgetTask: route("post", "/v1/tasks/forget", "forgetTask", "Clear the stored result for a once key", {
+  forgetTask: route("post", "/v1/tasks/forget", "forgetTask", "Clear the stored result for a once() key", {
     description: "For applications. Equivalent to `once.forget`, and not recorded in the audit log.",
     ...needs("locks:acquire", "Jobs"),
     request: { body: body(tasks.forgetBody) },
     responses: { 200: json(tasks.forgetAnswer, "Whether the next call with this key runs again.") },
   }),
-  forgetKey: route("post", "/v1/once/forget", "forgetOnceKey", "Allow a once key to run again", {
+  forgetKey: route("post", "/v1/once/forget", "forgetOnceKey", "Let a once() key run again", {
     description:
       "For operators. The audit log records the call and its reason. A key isn't cleared while its call is running.",
     ...needs("locks:admin", "Jobs"),
@@ -61,7 +61,7 @@ export const jobRoutes = {
   }),
   runAgain: route("post", "/v1/jobs/{job}/again", "runJobAgain", "Run an occurrence again", {
     description:
-      "Resets the occurrence's attempts so that it runs on its next delivery. This service doesn't start the run. To start it, use your scheduler or `holdfast run --occurrence`.",
+      "Resets the occurrence's attempts so that it runs the next time it's triggered. This service doesn't start the run. To start it, use your scheduler or `holdfast run --occurrence`.",
     ...needs("locks:admin", "Jobs"),
     request: { params: jobs.jobPath, body: body(jobs.againBody) },
     responses: { 200: json(jobs.againAnswer, "The occurrence's state.") },

@@ -58,7 +58,7 @@ export const lockRoutes = {
   inspect: route("get", "/v1/locks/{name}", "inspectLock", "Inspect a lock", {
     ...needs("locks:read", "Locks"),
     request: { params: name },
-    responses: { 200: json(looking.inspection, "The lock's state. Attempts are shown as hashes.") },
+    responses: { 200: json(looking.inspection, "The lock's state. Attempt IDs are shown as hashes.") },
   }),
   break: route("delete", "/v1/locks/{name}", "breakLock", "Force-release a lock", {
     description:

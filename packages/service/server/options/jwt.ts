@@ -14,7 +14,7 @@ const prefixTemplate = z
   .max(LIMITS.nameLength.max)
   .refine(
     (text) => text.replaceAll(/\{sub\}(?=[^\w.!~*'()%{-])/g, "").search(/[{}]/) === -1,
-    "can only use braces in {sub}, which must be followed by a separator such as : or /",
+    "can't contain braces except in the {sub} placeholder, which must be followed by a separator such as : or /",
   );
 
 const issuer = z
@@ -51,7 +51,7 @@ const issuer = z
       it.secret !== undefined
         ? it.algorithms.every((name) => name === "HS256")
         : it.algorithms.every((name) => ASYMMETRIC.includes(name)),
-    { path: ["algorithms"], message: "must be HS256 with a secret, and ES256 or RS256 with public keys" },
+    { path: ["algorithms"], message: "must be HS256 for a secret, or ES256 or RS256 for public keys" },
   )
   .refine((it) => (it.tenantClaim === undefined) === (it.tenants === undefined), {
     path: ["tenants"],

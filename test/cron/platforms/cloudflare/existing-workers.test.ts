@@ -244,7 +244,7 @@ onEveryEngine("an existing Worker", (f) => {
       );
       await expect(fire(scheduled, "")).rejects.toThrow("can't choose a job without a cron expression");
       for (const jobs of [{}, [], { report: () => {} }, { report: { run: () => {} } }])
-        expect(() => cloudflareCron(jobs as never)).toThrow("a schedule and a run function for each job");
+        expect(() => cloudflareCron(jobs as never)).toThrow("each job's schedule and run function");
     });
   });
 });

@@ -138,7 +138,7 @@ function handleJobs(jobs: Jobs, shared: AnyOptions = {}): AnyScheduled {
     typeof job?.schedule === "string" && typeof job.run === "function";
   if (entries.length === 0 || !entries.every(([, job]) => isComplete(job)) || typeof shared !== "object")
     throw invalid(
-      "cloudflareCron needs a name and a function, or a schedule and a run function for each job: " +
+      "cloudflareCron needs either (name, fn) or an object with each job's schedule and run function: " +
         'cloudflareCron({ report: { schedule: "0 3 * * *", run: fn } }).',
     );
   const handlers = entries.map(([name, { run, ...own }]) => ({

@@ -18,7 +18,7 @@ export async function describeInvocation(
   // A target with a constant input looks exactly like a console test.
   console.warn(
     `holdfast: treating this invocation of ${job} as a manual run, because its event has no scheduled time or ARN. ` +
-      "If it was scheduled, a duplicate would run too: pass a rule's event unchanged, or set a schedule's input to " +
+      "Duplicates won't be skipped. For a rule, pass its event unchanged. For a schedule, set its input to " +
       '{"time": "<aws.scheduler.scheduled-time>", "resources": ["<aws.scheduler.schedule-arn>"]}.',
   );
   // Lambda's own retries keep the request ID.

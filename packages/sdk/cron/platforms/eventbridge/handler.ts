@@ -84,7 +84,7 @@ export function withEventBridge<
     if (name === undefined)
       throw invalid(
         "withEventBridge's name function returned no name, or one that contains undefined or null. Check that the " +
-          "event has the fields that it reads.",
+          "event has the expected fields.",
       );
     const { occurrence, origin } = await describeInvocation(name, event, context.awsRequestId);
     const knownLimit = { ms: context.getRemainingTimeInMillis(), setting: "the function's timeout" };

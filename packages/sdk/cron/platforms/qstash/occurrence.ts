@@ -18,7 +18,7 @@ export function fromQStash(
   const schedule = headers.get("upstash-schedule-id") ?? job;
   if (!occurrence || !schedule)
     throw invalid(
-      `fromQStash found no ${occurrence ? "upstash-schedule-id: pass a job name" : "upstash-message-id: is this request from QStash?"}`,
+      `fromQStash found no ${occurrence ? "upstash-schedule-id header: pass a job name" : "upstash-message-id header: is this request from QStash?"}`,
     );
   return { job: schedule, occurrence };
 }

@@ -110,7 +110,7 @@ function ioredisConnection(client: Ioredis): Connection {
     unusable() {
       // ioredis stays "reconnecting" forever if it is disconnected while it waits to reconnect.
       if (client.status === "end" || (client.status === "reconnecting" && client.manuallyClosing))
-        return "the client is closed: quit or disconnect was called, or its retryStrategy gave up. Create a new one.";
+        return "the client is closed: quit() or disconnect() was called, or retryStrategy gave up. Create a new one.";
       if (client.mode === "subscriber") return ALREADY_SUBSCRIBED;
       if (client.mode === "monitor") return "the client is in monitor mode; give the store its own client.";
       return undefined;
