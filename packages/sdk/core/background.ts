@@ -57,7 +57,7 @@ function lambdaWarning(apiName: string): string {
   return (
     `${apiName} has pending background work and no waitUntil. Lambda freezes that work when the handler returns, so ` +
     `a lock can stay held until its lease expires. ${waitUntilAdvice(apiName, "…")}. Have waitUntil collect the ` +
-    "promises, and await them before the handler returns."
+    "promises. Then await them before the handler returns."
   );
 }
 

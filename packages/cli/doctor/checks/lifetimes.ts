@@ -72,7 +72,7 @@ async function findFault(
     return problem(
       "error",
       `RESTORE accepts the dump of ${what}, but restores it incorrectly`,
-      "Use Redis 6.2+ or Valkey, or deny RESTORE in the user's ACL. A missing RESTORE is fine; a faulty one isn't.",
+      "Use Redis 6.2+ or Valkey, or deny RESTORE in the ACL. Locks work without RESTORE, but not with a faulty one.",
     );
   return refused(
     context.namespace,

@@ -48,7 +48,7 @@ export function guardCommand(store: Store): GuardCommand {
       return { fence: decodeInteger(reply, isRead ? fence + 1 : fence), value: null };
     const [status, found = null, measure] = list(reply);
     if (status === "kind")
-      throw new HoldfastError("kind-mismatch", `key ${JSON.stringify(fenceKey)} holds non-Holdfast data.`);
+      throw new HoldfastError("kind-mismatch", `key ${JSON.stringify(fenceKey)} holds unrecognized data.`);
     if (!isRead || status !== "found") throw malformedReplyError();
     if (!isIntact(found, measure))
       throw new HoldfastError(

@@ -79,7 +79,7 @@ function warnGuessedZone({ task }: ParsedRun): void {
   console.warn(
     `holdfast: the job ${JSON.stringify(task.job)} started at ${task.occurrence}, which doesn't match ` +
       "its schedule in UTC. The scheduler may use another time zone, so this is treated as a separate run. A " +
-      "duplicate trigger would also run. Set timeZone to the scheduler's zone, even if it's UTC.",
+      "duplicate trigger at this time would also run. Set timeZone to the scheduler's zone, even if it's UTC.",
   );
 }
 
