@@ -43,7 +43,7 @@ export function readWriteLock(context: LocksContext, name: string): ReadWriteLoc
   const convertTo = (mode: LeaseMode) => async (lease: Lease) => {
     if (!isHeldLease(lease) || lease.name !== name || !lease.leaseState.mayBeReadWrite)
       throw invalid(
-        `pass a lease on the read/write lock ${JSON.stringify(name)}, acquired without the within option.`,
+        `the lease must be for the read/write lock ${JSON.stringify(name)} and must not be nested (within).`,
       );
     lease.checkHeld();
     context.closing.check();

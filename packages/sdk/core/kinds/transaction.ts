@@ -48,8 +48,8 @@ export interface TransactionResult<Replies = Reply[]> {
 
 const DOUBTS: UnknownOutcomeText = {
   outcome:
-    "the transaction may have applied all, none, or only the first few of its writes (never twice). Check the keys " +
-    "in the next transaction before retrying the change.",
+    "the transaction may have applied all, none, or only the first few of its writes (never twice). If you retry, " +
+    "check the keys before reapplying the change.",
   stopped: "the database stopped the script after it started writing, and Redis doesn't roll back.",
 };
 

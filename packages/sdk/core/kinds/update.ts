@@ -94,7 +94,7 @@ async function writeIfHeld(
   write: ValueWrite,
 ): Promise<void> {
   const doubts = {
-    outcome: `the key ${JSON.stringify(key)} may or may not have been written; check its value in the next update before retrying the change.`,
+    outcome: `the key ${JSON.stringify(key)} may or may not have been written; if you retry, check the value before reapplying the change.`,
     stopped: "the database stopped the write partway, and the key changed before the retry.",
   };
   const { status } = await writeOnce(values, lease, doubts, async (...release) => {

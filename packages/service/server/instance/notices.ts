@@ -26,8 +26,8 @@ export function notices(service: Service): string {
     VOTES.map((vote) => sample(node, { node: label, vote }, of.get(vote) ?? 0)),
   );
   return (
-    family(node, "counter", "Quorum node replies to requests from this service instance.", counts) +
-    family(replicas, "counter", "Requests from this service instance that too few replicas acknowledged.", [
+    family(node, "counter", "Number of replies this service instance received from quorum nodes.", counts) +
+    family(replicas, "counter", "Number of this service instance's requests that were not acknowledged by enough replicas.", [
       `${replicas} ${underReplicated}`,
     ])
   );
