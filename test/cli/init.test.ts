@@ -109,7 +109,7 @@ it.each<[string, Record<string, string>, RegExp]>([
     { "package.json": INSTALLED, "src/index.ts": "", "wrangler.toml": "" },
     /src\/index\.ts, wrangler\.toml/,
   ],
-  ["a script dev", { "package.json": INSTALLED.replace("{", '{"scripts":{"dev":"next"},') }, /script "dev"/],
+  ["a script dev", { "package.json": INSTALLED.replace("{", '{"scripts":{"dev":"next"},') }, /"dev" script/],
 ])("refuses a folder with %s", (_, files, text) => {
   expect(() => planWorkerProject(folderWith(Object.entries(files)))).toThrow(text);
 });

@@ -104,7 +104,7 @@ describe("a certificate for another name", () => {
 
 test("an error page that never ends doesn't block alerts", async () => {
   expect(await webhookTrouble(async () => new Response(endless(), { status: 500 }))).toBe(
-    "Webhook 1 answered HTTP 500: Cloudflare error 1101.",
+    "Webhook 1 returned HTTP 500: Cloudflare error 1101.",
   );
 });
 
