@@ -62,7 +62,7 @@ function checkUrl(text: string | undefined): URL {
   if (!url || !/^https?:$/.test(url.protocol) || url.username || url.password || url.search)
     throw new Failure(EXIT.config, "HOLDFAST_URL must be a URL such as https://locks.example.com.");
   if (url.protocol === "http:" && !LOOPBACK.includes(url.hostname))
-    throw new Failure(EXIT.config, "HOLDFAST_URL must use https, or the key would be sent unencrypted.");
+    throw new Failure(EXIT.config, "HOLDFAST_URL must use https, or your API key would be sent unencrypted.");
   return url;
 }
 

@@ -52,7 +52,7 @@ it.each<[text: RegExp, options: unknown]>([
 
 it.each<[text: RegExp, call: () => Promise<unknown>]>([
   [/name must not be empty/, () => locks.acquire("")],
-  [/at most 512 UTF-16 units, not 514/, () => locks.acquire("\u{1f512}".repeat(257))],
+  [/at most 512 UTF-16 code units, not 514/, () => locks.acquire("\u{1f512}".repeat(257))],
   [/name must be a string, not undefined/, () => locks.acquire(bad(undefined))],
   [/name must be a string, not symbol/, () => locks.inspect(bad(Symbol("a")))],
   [/tryAcquire .*waitMs/, () => locks.tryAcquire("name", bad({ waitMs: 5 }))],

@@ -19,7 +19,7 @@ export function strings(minLength: number, maxLength: number): fc.Arbitrary<stri
   );
 }
 
-/** Lock names: any 1 to 512 UTF-16 units. */
+/** Lock names: any 1 to 512 UTF-16 code units. */
 export const names: fc.Arbitrary<string> = strings(1, 512);
 
 /** Namespaces: 1 to 64 allowed characters, biased toward easily confused ones. */

@@ -105,7 +105,7 @@ onEveryEngine("the Web Locks specification", (f) => {
     });
   });
 
-  it("names are compared by UTF-16 units, and returned unchanged", async () => {
+  it("names are compared by UTF-16 code units, and returned unchanged", async () => {
     const namespace = f.name();
     const ours: LockManager = createLockManager(f.client({ namespace }).locks);
     const theirs: LockManager = createLockManager(f.client({ namespace }).locks);

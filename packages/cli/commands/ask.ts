@@ -14,7 +14,7 @@ export async function readCaller(): Promise<string> {
   const caller = process.stdin.isTTY ? await askUnseen() : (await text(process.stdin)).replace(/\r?\n$/, "");
   if (caller === "")
     throw usage(
-      "stdin is empty. To identify the caller, pipe in the full Authorization header or your scope function's result.",
+      'stdin is empty. Pipe in the caller\'s full Authorization header, or the value your "scope" function returns.',
     );
   return caller;
 }

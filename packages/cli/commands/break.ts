@@ -77,6 +77,8 @@ function breakName(name: string, options: BreakOptions): Promise<void> {
     // This is only a hint, so a failure mustn't change the exit code.
     for (const { key, state, retryStatus } of await findKeys(once, name).catch(() => []))
       if (state === "remembered" || retryStatus !== undefined)
-        printMessage(`"${printable(key)}" is a once() key. To run its call again, clear it with --forget.`);
+        printMessage(
+          `"${printable(key)}" is a once() key. To let it run again, clear the key with --forget.`,
+        );
   });
 }

@@ -26,7 +26,7 @@ export async function forgetOnceKey(key: string, options: BreakOptions): Promise
   if (!canBeKey(key)) throw usage(`A once() key must be 1 to ${TASK_LIMITS.keyLength} characters.`);
   const state = await connected(options, ({ once }) => forget(once, key, options));
   if (state === "free" && keyOfLock(key) !== undefined)
-    printMessage('If "once:" is not part of the key that your application uses, omit that prefix.');
+    printMessage('Omit the "once:" prefix unless your application includes it in the key.');
   report(key, state, options);
 }
 

@@ -22,20 +22,20 @@ function checkCommit(hold: Hold): void {
   // name.
   if (hold.hasSibling)
     throw invalid(
-      "commit() can't protect a request that's passed to multiple separately wrapped handlers. Wrap the " +
-        "parent handler and call commit() there.",
+      "commit() can't protect a request that goes to multiple handlers, each with its own wrapper. Wrap the " +
+        "handler that calls them, and call commit() there.",
     );
   // After a crash, the retry reaches this wrapper before any that joined it.
   if (repeatsAfterCutOff(strictestOf(hold.remembers)))
     throw invalid(
-      "commit() prevents reruns, but your remember option returns false for a 500, which allows a rerun after a " +
-        "crash. Remove one or the other. If nested wrappers share a scope, the outer one's remember applies.",
+      'commit() prevents reruns, but your "remember" option returns false for a 500, which allows a rerun after a ' +
+        'crash. Remove one or the other. If nested wrappers share a scope, the outer one\'s "remember" applies.',
     );
   hold.run.signal.throwIfAborted();
   if (hold.ending === "reusable")
     throw new HoldfastError(
       "lost",
-      "commit() was called too late: a response already released the key for retries. Don't start the work.",
+      "commit() was called too late: an earlier response freed the idempotency key for retries. Don't start the work.",
     );
 }
 

@@ -56,7 +56,9 @@ export function clientFor<Args extends readonly unknown[], T>(
   const common = { ...(namespace !== undefined && { namespace }), ...(waitUntil && { waitUntil }) };
   const shared = new WeakMap<object, T>();
   if ("store" in options && env !== undefined)
-    throw invalid(`${maker} takes store or env, not both: env is for the default store.`);
+    throw invalid(
+      `${maker} takes the "store" or "env" option, not both: "env" only configures the default store.`,
+    );
   if (typeof store !== "function" && "store" in options)
     shared.set(checkStore(maker, store), create(maker, { store: store as Store, ...common }));
 

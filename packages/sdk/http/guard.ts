@@ -139,7 +139,7 @@ function onceClients<Args extends readonly unknown[]>(
 ): (args: Args, platform: Platform) => OnceCall {
   if (options.store !== undefined || !("once" in options)) return clientFor(maker, options, createOnceFor);
   const { once } = options;
-  const mistake = () => invalid("the once option must return the client: { once: () => once }.");
+  const mistake = () => invalid('"once" must be a function that returns the client: { once: () => once }.');
   if (typeof once !== "function") throw mistake();
   return (args) => {
     const client = once(...args);

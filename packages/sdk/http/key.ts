@@ -40,7 +40,7 @@ function malformed(fault: string): Problem {
 export function checkOwnKey(key: unknown): string | undefined {
   if (key === undefined || key === null || key === "") return undefined;
   if (typeof key !== "string" && !Number.isSafeInteger(key)) {
-    warnOnce("the key option must return a string or an integer, or undefined if the request has no key.");
+    warnOnce('the "key" function must return a string, an integer, or undefined (no idempotency key).');
     throw new Problem("key-malformed", "The idempotency key must be a string or an integer.");
   }
   if (isFromMissingValue("key", String(key)))
@@ -73,8 +73,8 @@ export function checkCaller(caller: unknown): string | number {
   if (typeof caller === "string" && caller !== "" && !isFromMissingValue("scope", caller)) return caller;
   if (typeof caller !== "string" && !NO_CALLER.includes(caller))
     warnOnce(
-      "a request got a 401 because the scope option didn't return a string or number. Other values may look " +
-        "the same for all callers. Return the user's ID, as in String(user.id).",
+      'a request got a 401 because your "scope" function didn\'t return a string or number. Other values may not ' +
+        "distinguish one caller from another. Return the user's ID, as in String(user.id).",
     );
   throw new Problem("caller-unknown", "This request doesn't identify the caller. Sign in and try again.");
 }

@@ -143,7 +143,9 @@ export function checkOptions(maker: string, options: IdempotentOptions<never>): 
   checkWhole("maxRequestBytes", maxRequestBytes, 0, MAX_REQUEST_BYTES);
   checkWhole("maxAnswerBytes", maxAnswerBytes, 0, MAX_RESPONSE_BYTES);
   if (documentation !== undefined && !isLink(documentation))
-    throw invalid("documentation must be a URL, such as https://example.com/api#retries, or a path.");
+    throw invalid(
+      'the "documentation" option must be a URL, such as https://example.com/api#retries, or a path.',
+    );
   if (keepHeaders.some((name) => /^set-cookie2?$/i.test(name)))
     throw invalid("keepHeaders can't include Set-Cookie: cookies are never stored.");
   const times = {

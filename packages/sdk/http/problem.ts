@@ -99,7 +99,7 @@ export function problemFor(error: unknown, busy: "in-progress" | "held"): unknow
   }
   if (!(error instanceof HoldfastError)) return error;
   const again = { retryAfterS: MIN_PAUSE_S, cause: error };
-  const lost = "The lock was lost before the request was completed, so it may or may not have taken effect.";
+  const lost = "The request lost its lock before completing and may or may not have taken effect.";
   if (error.code === "lost") return new Problem("lost", lost, again);
   if (error instanceof ClosedError) return new Problem("unavailable", "This server is shutting down.", again);
   if (error.code !== "unavailable") return error;

@@ -27,10 +27,10 @@ export const TASK_LIMITS = {
   runs: { min: 1, max: 200 },
 } as const;
 
-/** @throws HoldfastError `invalid-argument` unless the value is a string of 1 to `max` UTF-16 units. */
+/** @throws HoldfastError `invalid-argument` unless the value is a string of 1 to `max` UTF-16 code units. */
 export function checkText(what: string, value: unknown, max: number): string {
   if (typeof value !== "string" || value.length === 0 || value.length > max)
-    throw invalid(`${what} must be a string of 1 to ${max} UTF-16 units.`);
+    throw invalid(`${what} must be a string of 1 to ${max} UTF-16 code units.`);
   return value;
 }
 

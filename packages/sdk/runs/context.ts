@@ -116,7 +116,7 @@ export function createStoreContext<Commands extends TaskCommands>(
   checkKeepsValues(apiName, store);
   // Records would go to the default store, which may not be the database the locks use.
   if (locks !== undefined && !("store" in options))
-    throw invalid(`${apiName}: if you pass locks, also pass their store.`);
+    throw invalid(`${apiName}: if you set "locks", set "store" to the store it uses.`);
   const namespace = chooseNamespace(apiName, store, namespaceOption);
   const commands = namespace.bind((name) => createCommands(store, name, locks));
   if (locks !== undefined) return createContext(apiName, { commands, locks }, rest);

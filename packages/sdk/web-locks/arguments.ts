@@ -94,7 +94,7 @@ const RESERVED = "-";
 export function nameInLocks(name: string): string {
   if (name.length > MAX_NAME_LENGTH)
     throw new RangeError(
-      `a distributed lock name is limited to ${MAX_NAME_LENGTH} UTF-16 units; this one has ${name.length}.`,
+      `a distributed lock name is limited to ${MAX_NAME_LENGTH} UTF-16 code units; this one has ${name.length}.`,
     );
   return name === "" ? RESERVED : name;
 }

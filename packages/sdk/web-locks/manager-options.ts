@@ -57,7 +57,7 @@ export function checkManagerOptions(locks: unknown, given: LockManagerOptions = 
   const { maxHoldMs = LIMITS.maxHoldMs[1] } = given;
   let { clientId } = given;
   if (clientId !== undefined && !isClientId(clientId))
-    throw new RangeError(`clientId must be a string of 1 to ${MAX_CLIENT_ID} UTF-16 units.`);
+    throw new RangeError(`clientId must be a string of 1 to ${MAX_CLIENT_ID} UTF-16 code units.`);
   if (maxHoldMs < (given.ttlMs ?? 0)) throw new RangeError("maxHoldMs must be at least ttlMs.");
   const withoutWaiting: TryAcquireOptions = {
     renew: { maxHoldMs },

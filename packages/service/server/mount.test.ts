@@ -117,7 +117,7 @@ test("the content type must be JSON", async () => {
     expect([type, await status(type)]).toEqual([type, 415]);
 });
 
-test("names look like any part of a path, and have 1 to 512 UTF-16 units", async () => {
+test("names look like any part of a path, and have 1 to 512 UTF-16 code units", async () => {
   const unique = crypto.randomUUID();
   const acquire = (segment: string) => service.post(`/v1/locks/${segment}/acquire`, { waitMs: 0 });
   for (const name of ["a+b", ":name", "*", "acquire"])

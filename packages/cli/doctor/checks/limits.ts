@@ -86,7 +86,7 @@ export const scriptLimit: Check = {
     if (!context.scriptLimit)
       return notTried(
         "skipped by default because it blocks the database",
-        "Use --script-limit while the database is idle.",
+        "To run this check, pass --script-limit when the database is idle.",
       );
     const others = Number((await readInfo(context.database, "stats"))?.get("instantaneous_ops_per_sec") ?? 0);
     if (others > BUSY_SERVER)

@@ -15,7 +15,7 @@ export function parseRelease(context: ClientContext, value: unknown): ReleaseMod
   if (release === "background" && !context.canWorkInBackground())
     throw invalid(
       'release: "background" needs waitUntil on Workers and Lambda, where work stops once the response is sent. ' +
-        `Pass it to the lock client. In a Worker, create the client ${WORKER_WAIT_UNTIL_HINT}.`,
+        `Pass waitUntil to the lock client. In a Worker, create the client ${WORKER_WAIT_UNTIL_HINT}.`,
     );
   return release;
 }

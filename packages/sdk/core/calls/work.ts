@@ -27,7 +27,7 @@ export interface LeaseWithWork<T> {
  */
 class SkippedError extends HoldfastError {
   constructor() {
-    super("refused", "the work needs no lock.");
+    super("refused", "no lock was needed.");
   }
 }
 

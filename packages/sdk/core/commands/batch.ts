@@ -56,7 +56,7 @@ function parseCommand(kind: BatchKind, label: string, [rawName, ...args]: readon
     );
   if (kind === "read" && !rule.isRead)
     throw invalid(
-      `${label} is ${name}, a write command. Reads may be retried, so return writes from your callback instead.`,
+      `${label} is ${name}, a write command. Reads may be retried, so have your callback return the write instead.`,
     );
   const named = `${label} (${name})`;
   const words = [name, ...args.map((arg, i) => toWord(arg, i + 1, named))];

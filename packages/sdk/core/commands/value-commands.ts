@@ -94,8 +94,8 @@ function decodeRead(reply: Reply): ValueRead {
 
 function crossSlotError(key: string, name: string): HoldfastError {
   const error = invalid(
-    `key ${JSON.stringify(key)} and lock ${JSON.stringify(name)} are in different cluster slots, so one ` +
-      'script cannot change both. Set lock to the hash tag in the key: update("{cart:42}:items", fn, { lock: "cart:42" }).',
+    `key ${JSON.stringify(key)} and lock ${JSON.stringify(name)} are in different cluster slots, so one script ` +
+      'cannot change both. Set "lock" to the hash tag of the key: update("{cart:42}:items", fn, { lock: "cart:42" }).',
   );
   return withLock(error, [name]) as HoldfastError;
 }

@@ -164,14 +164,14 @@ const MAX_KEY_LENGTH = 512;
  */
 function buildFenceKey(key: unknown): string {
   if (typeof key !== "string" || key.length === 0 || key.length > MAX_KEY_LENGTH)
-    throw invalid(`a guarded key must be a string of 1 to ${MAX_KEY_LENGTH} UTF-16 units.`);
-  if (/\}(.*:)?:fence$/s.test(key)) throw invalid("this key is reserved for another key's fencing token.");
+    throw invalid(`a guarded key must be a string of 1 to ${MAX_KEY_LENGTH} UTF-16 code units.`);
+  if (/\}(.*:)?:fence$/s.test(key)) throw invalid("keys like {name}:fence are reserved for fencing tokens.");
   if (/\p{Cs}/u.test(key)) throw invalid("a guarded key must not contain lone surrogates.");
   // Redis Cluster specification, "Hash tags": the text between the first "{" and the next "}", unless it is empty.
   if (/^[^{]*\{[^}]+\}/.test(key)) return `${key}::fence`;
   if (key.includes("}"))
     throw invalid(
-      'a guarded key with "}" needs a hash tag, such as invoice:{42}, to share a cluster slot with its fencing token.',
+      'a guarded key containing "}" needs a hash tag (as in invoice:{42}) to keep its fencing token in the same slot.',
     );
   return `{${key}}:fence`;
 }

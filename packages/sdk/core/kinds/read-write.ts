@@ -43,7 +43,7 @@ export function readWriteLock(context: LocksContext, name: string): ReadWriteLoc
   const convertTo = (mode: LeaseMode) => async (lease: Lease) => {
     if (!isHeldLease(lease) || lease.name !== name || !lease.leaseState.mayBeReadWrite)
       throw invalid(
-        `the lease must be for the read/write lock ${JSON.stringify(name)} and must not be nested (within).`,
+        `the lease must be for the read/write lock ${JSON.stringify(name)} and not nested using "within".`,
       );
     lease.checkHeld();
     context.closing.check();

@@ -126,9 +126,9 @@ function parseTransaction(context: LocksContext, locks: unknown, fn: unknown, in
   const { release, ...rest } = input;
   const options = parseOptions(rest, context.defaults, true, ["release"]);
   if (options.attemptId !== undefined || options.within !== undefined)
-    throw invalid("transaction doesn't support the attemptId or within option: it needs its own lease.");
+    throw invalid('a transaction needs its own lease, so it cannot use "attemptId" or "within".');
   if (names.length > 1 && (options.steal || options.onPlace))
-    throw invalid("a transaction with multiple locks doesn't support steal or onPlace.");
+    throw invalid('a transaction with multiple locks doesn\'t support "steal" or "onPlace".');
   return { names, release: parseRelease(context, release), options };
 }
 

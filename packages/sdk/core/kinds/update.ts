@@ -106,7 +106,9 @@ async function writeIfHeld(
 
 function parseUpdate(context: ClientContext, key: string, fn: UpdateFunction, input: UpdateOptions) {
   if (typeof key !== "string" || key.length === 0 || key.length > MAX_NAME_LENGTH || !isWellFormed(key))
-    throw invalid(`update needs a key of 1 to ${MAX_NAME_LENGTH} UTF-16 units, without lone surrogates.`);
+    throw invalid(
+      `update needs a key of 1 to ${MAX_NAME_LENGTH} UTF-16 code units, without lone surrogates.`,
+    );
   if (typeof fn !== "function")
     throw invalid("update needs a function as its second argument: update(key, fn, options).");
   checkObject(input, "option");
@@ -121,7 +123,7 @@ function parseUpdate(context: ClientContext, key: string, fn: UpdateFunction, in
   const own = ["valueTtlMs", "initialValueTtlMs", "lock", "release"];
   const options = parseOptions(rest, context.defaults, true, own);
   if (options.attemptId !== undefined || options.within !== undefined)
-    throw invalid("update doesn't support the attemptId or within option: it needs its own lease.");
+    throw invalid('update needs its own lease, so it doesn\'t accept "attemptId" or "within".');
   return { name, ttls: { valueTtlMs, initialValueTtlMs }, release: parseRelease(context, release), options };
 }
 

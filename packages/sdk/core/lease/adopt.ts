@@ -35,7 +35,7 @@ function parseLeaseJSON(value: unknown): LeaseInfo {
   const version: unknown = (value as Partial<LeaseJSON> | null | undefined)?.version;
   if (typeof version === "number" && version > 1)
     throw invalid("adopt: this lease's JSON is from a newer version of Holdfast; upgrade this client.");
-  if (version !== 1) throw invalid("adopt needs the value of lease.toJSON(), parsed from JSON.");
+  if (version !== 1) throw invalid("adopt() needs the object from lease.toJSON(); parse JSON text first.");
   const { mode, owner, attemptId, metadata, acquiredAt, expiresAt, ttlMs } = json;
   const { names = [json.name], fences = [json.fence], weight = 1 } = json;
   const kind: LockKind = json.kind ?? "mutex";

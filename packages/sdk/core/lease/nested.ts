@@ -40,7 +40,7 @@ export async function nest(
 /** @throws HoldfastError `invalid-argument` if `value` isn't a Holdfast lease. */
 export function outermost(value: Lease): HeldLease {
   const lease = (value as { [OUTERMOST]?: Lease } | null)?.[OUTERMOST] ?? value;
-  if (!isHeldLease(lease)) throw invalid("the within option must be a lease.");
+  if (!isHeldLease(lease)) throw invalid('the "within" option must be a lease.');
   return lease;
 }
 
@@ -50,8 +50,8 @@ function checkCovers(lease: HeldLease, target: Target): void {
   const { name, kind, weight } = target;
   const advice = kind === "readwrite" ? "; to write, upgrade() the read lease" : "";
   throw invalid(
-    `within: the lease on ${JSON.stringify(lease.name)} doesn't cover the ${kind} ${JSON.stringify(name)} with weight ` +
-      `${weight}${advice}.`,
+    `the "within" lease on ${JSON.stringify(lease.name)} doesn't cover the ${kind} ${JSON.stringify(name)} with ` +
+      `weight ${weight}${advice}.`,
   );
 }
 
@@ -69,7 +69,7 @@ async function checkSameLock(
   if (reply.error !== undefined) throw reply.error;
   if (reply.remainingMs === 0)
     throw invalid(
-      `within: the lease isn't valid for lock ${JSON.stringify(name)}. It belongs to another namespace or database, ` +
+      `the "within" lease isn't valid for lock ${JSON.stringify(name)}. It belongs to another namespace or database, ` +
         "or was taken from its holder.",
     );
 }

@@ -110,7 +110,7 @@ export function parseOptions(
 function checkNodes(caller: string, stores: readonly Store[], labels: unknown): QuorumSettings["nodes"] {
   if (!Array.isArray(stores) || stores.length < MIN_NODES || stores.length > MAX_NODES)
     throw invalid(
-      `${caller} needs an array of ${MIN_NODES} to ${MAX_NODES} stores, each for a separate database, to survive a node failure.`,
+      `${caller} needs an array of ${MIN_NODES} to ${MAX_NODES} stores, one per database, to survive a node failure.`,
     );
   const nodeLabels = labels ?? stores.map((_, i) => `node-${i + 1}`);
   const fits =
@@ -128,7 +128,7 @@ function checkNodes(caller: string, stores: readonly Store[], labels: unknown): 
       throw invalid(`${caller}: ${label} is itself a quorum. Pass its underlying stores instead.`);
     if (store.slotOf)
       throw invalid(
-        `${caller}: ${label} is a Redis Cluster, but a node must keep all locks on one server. Use a server without cluster mode.`,
+        `${caller}: ${label} is a Redis Cluster, but a quorum node must be one server. Use a non-cluster server.`,
       );
     if (stores.indexOf(store) !== i)
       throw invalid(`${caller}: ${label} is a duplicate store. Each node needs its own database.`);

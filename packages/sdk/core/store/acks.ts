@@ -118,7 +118,7 @@ function acknowledgement({ replicas, timeoutMs, onTooFew, fsync }: Required<Acks
           `the server rejected ${
             fsync
               ? "WAITAOF: acks.fsync needs Redis 7.2 or newer, or Valkey, with appendonly yes"
-              : "WAIT: acks needs a token or user with permission to run it"
+              : "WAIT: the acks option needs a token or user that can run WAIT"
           }.`,
         );
       // WAIT returns the replica count. WAITAOF returns counts for the primary (0 or 1) and the replicas. Validate

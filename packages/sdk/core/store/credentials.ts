@@ -46,8 +46,8 @@ function tcpUrlError(text: string, variable: string): HoldfastError {
     );
   const otherwise = isWorkerd()
     ? "Workers can't keep connections between requests, so they need an Upstash-compatible REST API."
-    : "If it has none, use ioredis or node-redis and pass ioredisStore(client) or nodeRedisStore(client) " +
-      "from holdfast/redis as the store option.";
+    : "If there isn't one, use ioredis or node-redis and pass ioredisStore(client) or nodeRedisStore(client) " +
+      'from holdfast/redis as the "store" option.';
   return invalid(`${problem} Set ${variable} to the database's REST URL. ${otherwise}`);
 }
 

@@ -29,7 +29,7 @@ export function chooseStore(apiName: string, options: StoreOption): Store {
   if (!("store" in options)) return createRestStore(apiName, env === undefined ? {} : { env });
   if (typeof store?.run !== "function") throw wrongClient(needs, store);
   if (env !== undefined)
-    throw invalid(`${apiName} takes store or env, not both: env is for the default store.`);
+    throw invalid(`${apiName} takes "store" or "env", not both: "env" configures the default store.`);
   return store;
 }
 

@@ -87,7 +87,7 @@ function warnGuessedZone({ task }: ParsedRun): void {
 async function reopen(context: Context, { task, plan, fingerprint }: ParsedRun): Promise<void> {
   const { commands } = context;
   if (!commands.reopen)
-    throw invalid("force needs backend.commands.reopen. Implement it, or pass a new occurrence.");
+    throw invalid('"force" needs backend.commands.reopen. Implement that method, or pass a new occurrence.');
   // An occurrence with this ID may belong to a different schedule.
   const known = fingerprint === "" ? undefined : await createStartRequests(context, plan).precheck();
   if (known?.state === "mismatch") throw mismatchError(plan);

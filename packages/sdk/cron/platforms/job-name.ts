@@ -25,8 +25,8 @@ export async function findJobName<Args extends unknown[]>(
 /** Rejects an authorized request that has no job name. The handler isn't called, because no lock would protect it. */
 export function missingNameResponse(apiName: string): Response {
   const detail =
-    `${apiName} ran nothing because the job name function returned no name, or one that contains undefined or ` +
-    "null. Check the path and query that the scheduler calls, and that the function handles this job.";
+    `${apiName} ran nothing because the job name function returned no name, or a name containing "undefined" or ` +
+    '"null". Check the path and query in the scheduler URL, and make sure the function handles this job.';
   console.error(`holdfast: ${detail}`);
   return jsonResponse(400, { outcome: "error", code: "invalid-argument", detail });
 }

@@ -7,8 +7,8 @@ const REASONS = {
   overlap: "another occurrence of the job is running. Retry later, set overlap to 'queue', or raise waitMs.",
   "too-soon": "another occurrence started less than lockAtLeastForMs ago. Retry later.",
   succeeded:
-    "this call doesn't match a scheduled time, and the latest scheduled run already succeeded. Check that schedule " +
-    "and timeZone match your scheduler. To rerun the job manually, pass force.",
+    "this call doesn't match a scheduled time, and the latest scheduled run already succeeded. Check that the " +
+    '"schedule" and "timeZone" options match your scheduler. To rerun the job manually, pass "force".',
 };
 
 const NO_STORE = { "cache-control": "no-store" };

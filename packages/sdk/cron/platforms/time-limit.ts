@@ -59,7 +59,7 @@ function limitError({ ms, setting }: TimeLimit, stage: Stage): HoldfastError {
   }[stage];
   return new HoldfastError(
     stage === "connecting" ? "unavailable" : "timeout",
-    `the platform is about to stop this invocation after ${ms} ms. ${advice}, or if the platform allows more time, ` +
+    `this invocation is about to reach its ${ms} ms time limit. ${advice} or, if the platform allows more time, ` +
       `raise ${setting}.`,
   );
 }

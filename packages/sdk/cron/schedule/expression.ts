@@ -86,7 +86,7 @@ export function readExpression(schedule: unknown, dialect: ScheduleDialect | und
   const [, zone, text = ""] = /^(?:(?:CRON_)?TZ=(\S+) )?(.*)$/.exec(tidy(schedule)) ?? [];
   if (/^(rate\(|at\(|@every |@reboot$)/i.test(text))
     throw invalid(
-      `schedule ${text} has no fixed times: omit schedule, and pass the event's time or ID as occurrence.`,
+      `schedule ${text} has no fixed times: omit "schedule" and pass the event's time or ID as "occurrence".`,
     );
   const aws = /^cron\((.*)\)$/i.exec(text)?.[1];
   const fields = (aws ?? text).trim().split(" ");

@@ -50,7 +50,7 @@ function checkId(given: string): string {
 
 function noOccurrence(): Error {
   return invalid(
-    `occurrence must be a Date, an ISO time, or an ID of 1 to ${TASK_LIMITS.occurrenceLength} UTF-16 units without control characters.`,
+    `occurrence must be a Date, an ISO time, or an ID of 1 to ${TASK_LIMITS.occurrenceLength} UTF-16 code units without control characters.`,
   );
 }
 

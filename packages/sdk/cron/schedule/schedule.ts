@@ -60,7 +60,7 @@ function createSchedule(expression: Expression, timeZone: string): Schedule {
   const { text, times } = parse(expression, timeZone);
   // An expression can be valid but never match, such as February 30.
   if (times.after(0) === undefined)
-    throw invalid("schedule never runs: its date doesn't exist. Check the day of month and month.");
+    throw invalid("schedule never runs: its date doesn't exist. Check the day-of-month and month fields.");
   const hasOwnZone = expression.timeZone !== undefined || DIALECT[expression.dialect].utcOnly;
   return { text, timeZone, hasOwnZone, ...times };
 }

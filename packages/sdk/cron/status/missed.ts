@@ -48,14 +48,15 @@ export async function listMissed(
   const job = checkJob(name);
   const known = ["schedule", "timeZone", "dialect", "since", "graceMs"];
   const { schedule: text, since, graceMs, ...reading } = checkKnown(options, known, "missed option");
-  if (!(since instanceof Date) || Number.isNaN(since.getTime())) throw invalid("since must be a valid Date.");
+  if (!(since instanceof Date) || Number.isNaN(since.getTime()))
+    throw invalid('"since" must be a valid Date.');
   if (graceMs !== undefined) checkMs("graceMs", graceMs, 0, DAY_MS);
   const schedule = parseSchedule(text, reading);
   const now = context.clock.wall();
   const times = timesBetween(schedule, since.getTime() - 1, now - (graceMs ?? 0), MAX_TIMES + 1);
   if (times.length > MAX_TIMES)
     throw invalid(
-      `the since date is too old: more than ${MAX_TIMES} runs were due after it. Pass a later date.`,
+      `"since" is too far back: more than ${MAX_TIMES} runs were due after it. Pass a later date.`,
     );
   const history = await readWholeHistory(context, job);
   const dueUntil = now - (graceMs ?? allowedDelayMs(history, schedule));

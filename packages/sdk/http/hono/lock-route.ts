@@ -196,7 +196,9 @@ function lockClients<E extends Env>(options: LockRouteOptions<E>): (c: Context<E
   const { locks } = options;
   if (typeof locks === "function") return locks;
   if (typeof locks?.acquire !== "function")
-    throw invalid("locks must be a lock client, such as createLocks(), or a function that returns one.");
+    throw invalid(
+      'the "locks" option must be a lock client, such as createLocks(), or a function that returns one.',
+    );
   return () => locks;
 }
 

@@ -124,13 +124,13 @@ export function followHandler<Given extends object>(
     const said = error ? meaningOf(error) : response;
     const isFreeing = freesKey(said, rules);
     if (mayBeFromTheFront({ status, headers: response.headers }, isFreeing))
-      throw new Error("the response may be from an upstream timeout.");
+      throw new Error("the response may be from a timeout outside the handler.");
     if (!isFreeing) return kept;
     // Stopping delivers the withheld `finish` and `close` events, which the handler may be waiting for.
     recording.stop();
     // A timeout inside the handler may also have set this status.
     if (mayBeTimeout(said.status) && !invitesRetry(said) && said.status !== (await lastAct.known))
-      throw new Error("the error status may be from a timeout.");
+      throw new Error("a timeout may have caused the response's error status.");
     return undefined;
   }
 

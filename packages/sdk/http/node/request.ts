@@ -98,7 +98,7 @@ function asText(parsed: unknown): string {
   } catch {
     throw invalid(
       "idempotent: the parsed body isn't plain data, so it can't be compared with the first request's. Set " +
-        'compareBody to false, or with @fastify/multipart, set attachFieldsToBody to "keyValues".',
+        'compareBody to false or, if you use @fastify/multipart, set attachFieldsToBody to "keyValues".',
     );
   }
 }

@@ -48,7 +48,7 @@ export function ttlWithin(
   if (requestedMs === undefined) return Math.min(Math.max(defaultMs, minMs), lockAtMostForMs);
   if (requestedMs < minMs)
     throw invalid(
-      `maxRequests allows only ${renewals} renewals within lockAtMostForMs: set ttlMs to at least ${minMs} or omit it.`,
+      `maxRequests allows only ${renewals} renewals within lockAtMostForMs: omit ttlMs or set it to at least ${minMs}.`,
     );
   return requestedMs;
 }

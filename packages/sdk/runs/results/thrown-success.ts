@@ -101,7 +101,7 @@ export function recreateThrow(stored: StoredThrow): unknown {
       headers: location === undefined ? {} : { ...stored.headers, location },
     });
   const message =
-    "An earlier call with this key ended with SvelteKit's redirect() or error(). Pass once() the rethrow option so that " +
-    "SvelteKit recognizes the replay.";
+    'An earlier call with this key ended with SvelteKit\'s redirect() or error(). Pass the "rethrow" option to ' +
+    "once() so SvelteKit recognizes the replay.";
   return Object.assign(new Error(message), { status, location });
 }

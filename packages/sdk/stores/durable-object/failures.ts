@@ -6,7 +6,7 @@ import { overloadError } from "./overload.ts";
 import type { HoldfastBinding, Storage } from "./platform.ts";
 
 const HOW_TO_BIND =
-  'Add export { HoldfastObject } from "holdfast/durable-object" to the Worker, and this to wrangler.jsonc: ' +
+  'Add export { HoldfastObject } from "holdfast/durable-object" to the Worker. In wrangler.jsonc, add: ' +
   '"durable_objects": { "bindings": [{ "name": "HOLDFAST", "class_name": "HoldfastObject" }] }, ' +
   '"exports": { "HoldfastObject": { "type": "durable-object", "storage": "sqlite" } }. If the file has migrations, ' +
   'add { "tag": "holdfast", "new_sqlite_classes": ["HoldfastObject"] } there instead of adding exports.';
@@ -23,8 +23,8 @@ export function checkBinding(binding: HoldfastBinding | undefined): asserts bind
   const given = binding === undefined ? "undefined" : "something else";
   throw invalid(
     `durableObjectStore needs a Durable Object binding, such as env.HOLDFAST, but got ${given}. ` +
-      "If store is a function, env is its second argument: (_, env) => durableObjectStore(env.HOLDFAST). In Hono, use " +
-      `c.env. Otherwise the binding may be missing. ${HOW_TO_BIND} ` +
+      'A "store" function gets env as its second argument: (_, env) => durableObjectStore(env.HOLDFAST). In Hono, ' +
+      `use c.env. If you're using the right env, the binding may be missing. ${HOW_TO_BIND} ` +
       "In Node tests, replace the binding in env with a memoryStore().",
   );
 }
@@ -37,7 +37,7 @@ export function wrongAnswer(status: number, text: string, body: string): Holdfas
     safeErrorMessage(text, [body]),
   );
   return invalid(
-    `${answered}. If it has a script_name, that Worker is probably not running. Start it with wrangler dev.`,
+    `${answered}. If the binding sets script_name, that Worker probably isn't running. Start it with wrangler dev.`,
   );
 }
 

@@ -62,11 +62,11 @@ export function checkTtl(c: ServiceContext, ttlMs: number, field = "ttlMs"): voi
   const principal = c.get("principal");
   const { maxTtlMs } = principal;
   if (maxTtlMs !== undefined && ttlMs > maxTtlMs)
-    throw unprocessable([{ field, detail: `must be at most ${maxTtlMs} with this key.` }]);
+    throw unprocessable([{ field, detail: `must be at most ${maxTtlMs} for this API key or token.` }]);
   if (maxTtlMs === undefined && ttlMs > msUntilExpiry(principal) + MAX_MINUTES_PAST_EXPIRY * 60_000)
     throw invalidToken(
-      `${field} would make the lease outlast the token by more than ${MAX_MINUTES_PAST_EXPIRY} minutes. ` +
-        "Request a shorter lease, use a longer-lived token, or set maxTtlMs on the issuer or key.",
+      `${field} would make the lease outlast the auth token by more than ${MAX_MINUTES_PAST_EXPIRY} minutes. ` +
+        "Request a shorter lease, use a longer-lived token, or set maxTtlMs on the JWT issuer or API key.",
     );
 }
 

@@ -173,7 +173,7 @@ async function checkMinFence(
   if (locks.some(({ holders }) => holders.some(({ fence }) => fence >= highest))) return;
   throw new Problem(
     "forbidden",
-    "minFence is more than a minute ahead of this service's clock. Send the fencing token of one of these leases.",
+    "minFence is more than a minute ahead of this service's clock. Use the fencing token of a lease in the request.",
   );
 }
 

@@ -21,10 +21,11 @@ const HELP = {
   holdfast_locks_complete:
     "0 if the lock gauges are unavailable or may omit some locks or their oldest holders.",
   holdfast_locks_scan_age_seconds:
-    "Age of the last full scan. Newer locks acquired directly by SDKs may be missing.",
+    "Age of the last full scan. The gauges may omit locks that SDKs have acquired directly since then.",
   holdfast_jobs_overdue: "Jobs that were due more than a minute ago and have not succeeded since.",
   holdfast_jobs_failed: "Jobs that have failed or were abandoned, and have not succeeded since.",
-  holdfast_jobs_complete: "0 if the job gauges are unavailable or may omit some jobs.",
+  holdfast_jobs_complete:
+    "Whether the job gauges are complete: 0 if they are unavailable or may omit some jobs.",
   holdfast_jobs_age_seconds:
     "Time since the full job list was last read. New failures are counted immediately.",
 } as const;

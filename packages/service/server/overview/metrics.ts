@@ -52,7 +52,10 @@ async function readCounters({ db, keys, tenant = "" }: TenantContext): Promise<T
 
 function formatTenantsComplete(complete: boolean): string {
   const name = "holdfast_tenants_complete";
-  return family(name, "gauge", "0 if there are more tenants than the metrics and alerts cover.", [
-    `${name} ${Number(complete)}`,
-  ]);
+  return family(
+    name,
+    "gauge",
+    "1 if metrics and alerts cover all tenants, 0 if there are too many tenants.",
+    [`${name} ${Number(complete)}`],
+  );
 }

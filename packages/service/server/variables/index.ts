@@ -112,7 +112,7 @@ function readIssuers(env: ServiceVariables): readonly JwtIssuer[] {
   if (!Array.isArray(issuers)) throw misconfigured("HOLDFAST_JWT must be a JSON array of issuers.");
   const without = issuers.filter((issuer) => needsSecret(issuer));
   if (without.length > 1)
-    throw misconfigured("HOLDFAST_JWT has multiple HS256 issuers. Give each one its own secret field.");
+    throw misconfigured('HOLDFAST_JWT has multiple HS256 issuers. Give each one its own "secret" field.');
   if (without.length === 1 && secret === "")
     throw misconfigured("HOLDFAST_JWT_SECRET must be set for the HS256 issuer.");
   return issuers.map((issuer) => (needsSecret(issuer) ? { ...issuer, secret } : issuer));

@@ -18,7 +18,7 @@ export async function describeInvocation(
   // A target with a constant input looks exactly like a console test.
   console.warn(
     `holdfast: treating this invocation of ${job} as a manual run, because its event has no scheduled time or ARN. ` +
-      "A duplicate trigger would also run. For a rule, pass its event unchanged. For a schedule, set its input to " +
+      "A duplicate trigger would rerun the job. In a rule, pass the event unchanged. In Scheduler, set the input to " +
       '{"time": "<aws.scheduler.scheduled-time>", "resources": ["<aws.scheduler.schedule-arn>"]}.',
   );
   // Lambda's own retries keep the request ID.

@@ -83,8 +83,8 @@ export function withEventBridge<
     const name = await findJobName(job, [event, context]);
     if (name === undefined)
       throw invalid(
-        "withEventBridge's name function returned no name, or one that contains undefined or null. Check that the " +
-          "event has the expected fields.",
+        "withEventBridge's job name callback returned no name, or one containing 'undefined' or 'null'. Check that " +
+          "the event has the expected fields.",
       );
     const { occurrence, origin } = await describeInvocation(name, event, context.awsRequestId);
     const knownLimit = { ms: context.getRemainingTimeInMillis(), setting: "the function's timeout" };
@@ -138,7 +138,7 @@ function checkWait(
     throw new HoldfastError(
       "timeout",
       `timed out waiting for another run of the job ${JSON.stringify(outcome.job)}, so the handler didn't start. To ` +
-        "wait longer, raise the function's timeout, and waitMs if you set it.",
+        "wait longer, increase the Lambda function's timeout. If you set waitMs, increase that too.",
     );
   return outcome;
 }

@@ -1,7 +1,7 @@
 // Only `CRON_SECRET` authorizes a request to start a job, because anyone can send Vercel's other headers.
 
 const FUNCTION_TARGET =
-  'A Vercel schedule with the target "function" never sends the secret: give the schedule a "path" instead, or call ' +
+  'A Vercel schedule with a "function" target never sends CRON_SECRET. Give the schedule a "path" instead, or call ' +
   "cron.run with fromVercel inside handleSchedule.";
 
 /** Rejects a request without the secret. The reason is only logged, because the caller could be anyone. */
@@ -14,7 +14,7 @@ export function refuseCaller(maker: string, headers: Headers, secrets: readonly 
         FUNCTION_TARGET,
     );
   else if (headers.has("authorization"))
-    console.warn(`holdfast: ${maker} refused a request whose bearer token is not CRON_SECRET.`);
+    console.warn(`holdfast: ${maker} refused a request whose bearer token doesn't match CRON_SECRET.`);
   else
     console.warn(`holdfast: ${maker} refused a request without an Authorization header. ${FUNCTION_TARGET}`);
   return new Response("unauthorized", { status: 401, headers: { "www-authenticate": "Bearer" } });
