@@ -84,7 +84,7 @@ async function showName({ locks, once }: Connection, name: string, options: Insp
     });
     const isUnknown = lock.kind === undefined && keyOfLock(lock.name) === undefined;
     if (isUnknown && !options.json && !(await once.mayRead(ownLock)))
-      warn("your API key doesn't have access to a once() key with this name.");
+      warn("your API key doesn't have access to once() keys with this name.");
     return { lock, reports };
   }
 

@@ -27,7 +27,7 @@ export interface ReadableResult {
 
 /** After a crash, nothing is stored until the first retry, whose options are unknown here. */
 const CUT_OFF =
-  'The request was interrupted, so its effects are unknown. A retry gets 409 unless "remember" allows a rerun.';
+  'The request was interrupted, so its effects are unknown. A retry gets status 409 unless the "remember" option allows a rerun.';
 
 /** Describes a key, or returns `undefined` if it's free. */
 export async function explainKey(

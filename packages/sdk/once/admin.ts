@@ -32,7 +32,7 @@ export const STATE_DESCRIPTIONS: Readonly<Record<KeyReport["state"], string>> = 
   running: "A call is running. No other can start until it ends.",
   failed: "The latest call failed. The next one will run.",
   interrupted:
-    "The latest call was interrupted, so its effects are unknown. The next once() call will run. By default, a retried HTTP request is rejected.",
+    "The latest call was interrupted, so its effects are unknown. The next once() call will run. By default, idempotent() rejects a retry.",
 };
 
 /** Returns `undefined` for a free key. The result is only fetched when requested. */

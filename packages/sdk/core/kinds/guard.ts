@@ -171,7 +171,7 @@ function buildFenceKey(key: unknown): string {
   if (/^[^{]*\{[^}]+\}/.test(key)) return `${key}::fence`;
   if (key.includes("}"))
     throw invalid(
-      'a guarded key containing "}" needs a hash tag (as in invoice:{42}) to keep its fencing token in the same slot.',
+      'a guarded key with "}" needs a hash tag (as in invoice:{42}) to keep its fencing token in its cluster slot.',
     );
   return `{${key}}:fence`;
 }

@@ -133,7 +133,7 @@ export function latch(
     }
     throw new HoldfastError(
       "timeout",
-      `the latch ${JSON.stringify(name)} didn't open within ${waitMs} ms: its count is ${remaining} of ${count}.`,
+      `the latch ${JSON.stringify(name)} didn't open within ${waitMs} ms: ${remaining} of ${count} counts left.`,
     );
   }
 

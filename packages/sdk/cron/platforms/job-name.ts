@@ -26,7 +26,7 @@ export async function findJobName<Args extends unknown[]>(
 export function missingNameResponse(apiName: string): Response {
   const detail =
     `${apiName} ran nothing because the job name function returned no name, or a name containing "undefined" or ` +
-    '"null". Check the path and query in the scheduler URL, and make sure the function handles this job.';
+    '"null". Check the path and query that the scheduler calls, and make sure the function handles this job.';
   console.error(`holdfast: ${detail}`);
   return jsonResponse(400, { outcome: "error", code: "invalid-argument", detail });
 }

@@ -83,7 +83,7 @@ export function withEventBridge<
     const name = await findJobName(job, [event, context]);
     if (name === undefined)
       throw invalid(
-        "withEventBridge's job name callback returned no name, or one containing 'undefined' or 'null'. Check that " +
+        'withEventBridge\'s job name function returned no name, or one containing "undefined" or "null". Check that ' +
           "the event has the expected fields.",
       );
     const { occurrence, origin } = await describeInvocation(name, event, context.awsRequestId);
