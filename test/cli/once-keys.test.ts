@@ -157,7 +157,7 @@ it("a request is found if wrappers are nested", async () => {
 it.each([
   [["inspect"], "either a name or --request"],
   [["inspect", "name", "--request", "key"], "either a name or --request"],
-  [["inspect", "--request", "key"], "stdin is empty. To identify the caller"],
+  [["inspect", "--request", "key"], "stdin is empty. Pipe in the caller's"],
   [[...FORGET, "key", "name"], "exactly one"],
   [[...FORGET, "x".repeat(401)], "1 to 400"],
   [["break", "--reason", "why", "--forget", "key"], "Pass --yes"],

@@ -134,7 +134,7 @@ describe("nothing that a JWT creates outlives it", () => {
   it("a lease can be taken or extended until five minutes after it, and no longer", async () => {
     const client = clientOf("ann", { seconds: 30 });
     const ttlMs = 360_000;
-    const tooLong = { code: "unauthorized", message: expect.stringContaining("outlast the token") };
+    const tooLong = { code: "unauthorized", message: expect.stringContaining("outlast the auth token") };
     await expect(client.acquire(service.name(), { ttlMs })).rejects.toMatchObject(tooLong);
     await expect(client.acquire(service.name(), { lockDelayMs: ttlMs })).rejects.toMatchObject(tooLong);
     await expect(client.acquireAll([service.name(), service.name()], { ttlMs })).rejects.toMatchObject(

@@ -60,7 +60,7 @@ onEveryEngine("maxRequests", (f) => {
   it("refuses a ttlMs that needs more renewals, before any request", async () => {
     const { cron, network } = cronClient(f);
     const options = { job: "a", occurrence: "a", lockAtMostForMs: 600_000, ttlMs: 30_000, maxRequests: 30 };
-    await expect(cron.run(options, () => {})).rejects.toThrow("set ttlMs to at least 257143");
+    await expect(cron.run(options, () => {})).rejects.toThrow("omit ttlMs or set it to at least 257143");
     expect(network.requests).toEqual([]);
   });
 });

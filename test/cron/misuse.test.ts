@@ -99,15 +99,18 @@ describe("other functions of cron", () => {
     await expectMistake(() => cron.look("a", ""), /^occurrence must be/);
     const missed = (options: object) =>
       cron.missed("a", { schedule: "* * * * *", since: new Date(0), ...options });
-    await expectMistake(() => missed({}), /the since date is too old: more than 1000/);
-    await expectMistake(() => missed({ since: "yesterday" }), /^since must be a valid Date/);
+    await expectMistake(() => missed({}), /"since" is too far back: more than 1000/);
+    await expectMistake(() => missed({ since: "yesterday" }), /^"since" must be a valid Date/);
     await expectMistake(() => missed({ schedule: "nope" }), /^schedule is invalid/);
   });
 
   it("createCron and createOnce check their options", () => {
     for (const make of [createCron, createOnce]) {
       expectThrownMistake(() => make({ store: undefined } as never), /needs a store/);
-      expectThrownMistake(() => make({ locks: {} } as never), /if you pass locks, also pass their store/);
+      expectThrownMistake(
+        () => make({ locks: {} } as never),
+        /if you set "locks", set "store" to the store it uses/,
+      );
       expectThrownMistake(
         () => make({ store, nmespace: "x" } as never),
         /unknown create(Cron|Once) option "nmespace"/,

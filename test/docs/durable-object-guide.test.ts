@@ -249,7 +249,7 @@ describe("the guide", { timeout: 120_000 }, () => {
         process.exit();`,
     });
     const call = async () => (await execute(process.execPath, ["call.js"], project)).stdout;
-    expect(await call()).toContain("If it has a script_name, that Worker is probably not running");
+    expect(await call()).toContain("If the binding sets script_name, that Worker probably isn't running");
     await startWranglerDev(project, "-c", "holdfast/wrangler.jsonc");
     await vi.waitFor(async () => expect(await call()).toMatch(/^fencing token \d{16}$/m), PATIENCE);
   });

@@ -25,7 +25,7 @@ it.each<[string, unknown, unknown, RegExp]>([
   ["a wrong namespace", "key", { forMs, store, namespace: "a b" }, /namespace must be/],
   ["a wrong signal", "key", { forMs, store, signal: {} }, /signal must be an AbortSignal/],
   ["store: undefined", "key", { forMs, store: undefined }, /isFirst needs a store/],
-  ["store and env", "key", { forMs, store, env: {} }, /store or env, not both/],
+  ["store and env", "key", { forMs, store, env: {} }, /"store" or "env", not both/],
   ["an env without a database", "key", { forMs, env: {} }, /UPSTASH_REDIS_REST_URL/],
   ["a quorum", "key", { forMs, store: quorumStore([1, 2, 3].map(nodeAt)) }, /Use a single-database store/],
 ])("refuses %s before any request", async (_, key, options, message) => {

@@ -133,7 +133,9 @@ onEveryEngine("the run of a request", (fixture) => {
       return new Response(commit(request) ?? "paid");
     }, byUser);
     const request = new Request("http://app/pay", { method: "POST", headers: { ...byAnn(), user: "ann" } });
-    await expect(pass([reserve, pay], request)).rejects.toThrow(/multiple separately wrapped handlers/);
+    await expect(pass([reserve, pay], request)).rejects.toThrow(
+      /multiple handlers, each with its own wrapper/,
+    );
   });
 
   it("can be committed if a request object is sent again after a refusal", async () => {
@@ -187,7 +189,9 @@ onEveryEngine("the run of a request", (fixture) => {
 
   it("cannot be committed under a wrapper with the same scope that repeats it after a crash", async () => {
     const route = wrap(async (request) => new Response(commit(request) ?? "paid"));
-    await expect(callerOf(wrap(route, SAFE_TO_REPEAT))()).rejects.toThrow(/the outer one's remember applies/);
+    await expect(callerOf(wrap(route, SAFE_TO_REPEAT))()).rejects.toThrow(
+      /the outer one's "remember" applies/,
+    );
   });
 
   it.each(NESTS)("keeps a 500 if the stricter wrapper is the %s", async (_, outer, inner) => {

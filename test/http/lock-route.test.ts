@@ -267,7 +267,7 @@ onRealEngine("a route under a lock", (fixture) => {
   it("works with existing locks", async () => {
     const { post } = appWith((c, lease) => c.text(lease.name), { locks: locks(), store: undefined } as never);
     expect(await (await post("shared")).text()).toBe("invoice:shared");
-    expect(() => lockRoute("a", { locks: {} } as never)).toThrow("locks must be");
+    expect(() => lockRoute("a", { locks: {} } as never)).toThrow('"locks" option must be');
     const misspelt = { store: store(), ttl: 5 } as never;
     expect(() => lockRoute("a", misspelt)).toThrow('unknown lockRoute option "ttl"');
   });

@@ -328,7 +328,7 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
     expect(bad({ once: () => {}, maxAnswerBytes: 600_000 })).toThrow("maxAnswerBytes");
     expect(bad({ once: () => {}, maxAnswers: 1 })).toThrow("maxAnswers");
     for (const documentation of ["see the wiki", "javascript:alert(1)", 'https://x.example/">', "https://"])
-      expect(bad({ once: () => {}, documentation })).toThrow("documentation must be a URL");
+      expect(bad({ once: () => {}, documentation })).toThrow('"documentation" option must be a URL');
   });
 
   it.each([{ keepForMs: 60 }, { ttlMs: 5 }, { waitMs: -1 }, { lockAtMostForMs: 60 }])(

@@ -223,6 +223,6 @@ onEveryEngine("idempotent", (fixture) => {
     expect(await told(await withObjectKey.handle(requests()()))).toBe("400 key-malformed");
     expect(() => idempotent({} as never)).toThrow("idempotent(handler, options)");
     expect(() => wrap(() => new Response(), { scope: "ann" as never })).toThrow("scope");
-    expect(() => wrap(() => new Response(), { env: {} })).toThrow("store or env");
+    expect(() => wrap(() => new Response(), { env: {} })).toThrow('"store" or "env"');
   });
 });

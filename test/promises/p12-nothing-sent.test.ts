@@ -79,7 +79,7 @@ it.each<[text: RegExp, call: () => Promise<unknown>]>([
   [/unknown guarded write option "ex"/, () => guard.set("key", "value", bad({ fence: 1, ex: 5 }))],
   [/guarded key/, () => guard.set("", "value", { fence: 1 })],
   [/hash tag/, () => guard.set("a}b", "value", { fence: 1 })],
-  [/is reserved for another key's fencing token/, () => guard.set("{a}:fence", "value", { fence: 1 })],
+  [/\{name\}:fence are reserved for fencing tokens/, () => guard.set("{a}:fence", "value", { fence: 1 })],
 ])("P12 a call rejects with %s", async (text, call) => {
   await expectMistake(call, text);
 });
@@ -98,8 +98,8 @@ it.each<[text: RegExp, call: () => unknown]>([
   [/needs a store/, () => createGuard(bad({ store: {} }))],
   [/unknown createGuard option "namespace"/, () => createGuard(bad({ store, namespace: "x" }))],
   [/keepMs/, () => createGuard({ store, keepMs: 59_999 })],
-  [/adopt needs the value of lease.toJSON/, () => locks.adopt(undefined)],
-  [/parsed from JSON/, () => locks.adopt(JSON.stringify(leaseJson))],
+  [/adopt\(\) needs the object from lease.toJSON/, () => locks.adopt(undefined)],
+  [/parse JSON text first/, () => locks.adopt(JSON.stringify(leaseJson))],
   [/newer version.*upgrade/, () => locks.adopt({ ...leaseJson, version: 2 })],
   [/owner/, () => locks.adopt({ ...leaseJson, owner: undefined })],
 ])("P12 a function throws %s", (text, call) => {

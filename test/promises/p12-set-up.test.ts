@@ -26,7 +26,7 @@ describe("P12 createLocks", () => {
     ["a store in the place of options", store, /createLocks needs a store: \{ store/],
     ["the function that creates a store", { store: restStore }, /needs a store/],
     ["an address in the place of options", rest, /createLocks needs a store: \{ store/],
-    ["variables beside a store", { store, env: {} }, /store or env, not both/],
+    ["variables beside a store", { store, env: {} }, /"store" or "env", not both/],
     ["variables that are no object", { env: "production" }, /env must be an object/],
     ["a namespace with a space", { store, namespace: "my app" }, /namespace .* A-Z a-z 0-9/],
     ["a default out of range", { store, defaults: { ttlMs: 0 } }, /ttlMs .* 10 to 86400000/],

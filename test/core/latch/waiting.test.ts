@@ -17,7 +17,7 @@ onEveryEngine("latch: waiting", (f) => {
     const error = await latch.wait({ waitMs }).catch((error) => error);
     expect(error).toMatchObject({ name: "HoldfastError", code: "timeout" });
     expect(error).not.toBeInstanceOf(LockTimeoutError);
-    expect(error.message).toContain(`not open after ${waitMs} ms: 2 of 3`);
+    expect(error.message).toContain(`didn't open within ${waitMs} ms: 2 of 3`);
   });
 
   it("polls once with waitMs: 0", async () => {

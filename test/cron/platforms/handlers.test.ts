@@ -170,7 +170,7 @@ onEveryEngine("one call", (f) => {
         expect(Date.now() - calledAt).toBeLessThan(5 * MINUTE_MS);
         expect([status, fn.mock.calls.length]).toEqual([500, 1]);
         expect(await cron.history(job)).toContainEqual(
-          expect.objectContaining({ state: "failed", error: expect.stringContaining("about to stop") }),
+          expect.objectContaining({ state: "failed", error: expect.stringContaining("about to reach its") }),
         );
         await other;
       },

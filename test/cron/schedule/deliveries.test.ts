@@ -228,7 +228,7 @@ onEveryEngine("starts that fit no time of their schedule", (f) => {
         occurrence: new Date(Date.parse(first) - 1000).toISOString(),
       });
       expect(answerFor(outcome).status).toBe(409);
-      expect(() => requireDone(outcome)).toThrow(/doesn't match a scheduled time.* pass force/);
+      expect(() => requireDone(outcome)).toThrow(/doesn't match a scheduled time.* pass "force"/);
     },
   );
 

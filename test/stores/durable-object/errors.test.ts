@@ -249,7 +249,7 @@ describe("a binding", () => {
       [
         "from the first argument",
         { store: (env: Env) => durableObjectStore(env.HOLDFAST) },
-        "env is its second argument",
+        "gets env as its second argument",
       ],
       ["only in env", {}, `${wrapper} found no database`],
       ["only in env", {}, "{ store: (_, env) => durableObjectStore(env.HOLDFAST) }"],

@@ -204,7 +204,7 @@ onEveryEngine("transaction", (fixture) => {
     it.each([
       [[[], [], () => {}], "1 to 50 names"],
       [["a", () => {}], "third argument"],
-      [["a", [], () => {}, { attemptId: "a".repeat(20) }], "doesn't support the attemptId"],
+      [["a", [], () => {}, { attemptId: "a".repeat(20) }], 'cannot use "attemptId"'],
       [[["a", "b"], [], () => {}, { steal: true }], "multiple locks"],
     ])("other arguments that cannot work: %j", async (args, text) => {
       const call = fixture.client().locks.transaction(...(args as Parameters<Locks["transaction"]>));

@@ -51,13 +51,13 @@ it.each([SECRET, ""])(
     const { call, handler } = route(stored);
     expect(await call({ ...SCHEDULE, "user-agent": "vercel-cron/1.0" })).toBe(401);
     expect(handler).not.toHaveBeenCalled();
-    expect(logged).toEqual([expect.stringMatching(/target "function" never sends.*"path".*handleSchedule/)]);
+    expect(logged).toEqual([expect.stringMatching(/"function" target never sends.*"path".*handleSchedule/)]);
   },
 );
 
 it("another secret is refused, and neither secret is logged", async () => {
   expect(await route(SECRET).call({ ...SCHEDULE, authorization: "Bearer the-former-secret" })).toBe(401);
   expect(logged).toEqual([
-    "holdfast: withVercelCron refused a request whose bearer token is not CRON_SECRET.",
+    "holdfast: withVercelCron refused a request whose bearer token doesn't match CRON_SECRET.",
   ]);
 });
