@@ -27,8 +27,11 @@ export function notices(service: Service): string {
   );
   return (
     family(node, "counter", "Number of replies this service instance received from quorum nodes.", counts) +
-    family(replicas, "counter", "Number of this service instance's requests that were not acknowledged by enough replicas.", [
-      `${replicas} ${underReplicated}`,
-    ])
+    family(
+      replicas,
+      "counter",
+      "Number of this service instance's requests that were not acknowledged by enough replicas.",
+      [`${replicas} ${underReplicated}`],
+    )
   );
 }
