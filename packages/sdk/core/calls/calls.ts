@@ -137,7 +137,9 @@ export function acquireFromStore<Result>(
   options: ParsedOptions,
   acquireFn: AcquireFn<Result>,
 ): Promise<Result> {
-  return context.closing.run(options, (open) =>
-    context.releases.after([target.name], open.signal, () => acquireFn(context.current, target, open)),
+  return context.closing.run(options, (callOptions) =>
+    context.releases.after([target.name], callOptions.signal, () =>
+      acquireFn(context.current, target, callOptions),
+    ),
   );
 }

@@ -47,9 +47,9 @@ export async function deliver<T>(
   } catch (error) {
     // A fingerprint mismatch means another trigger or expression claimed this occurrence. Errors from `fn` are returned
     // as a `RunResult`, so they don't reach here.
-    const isTaken =
+    const isCollision =
       run.fingerprint !== "" && error instanceof HoldfastError && error.code === "kind-mismatch";
-    if (!isTaken) throw error;
+    if (!isCollision) throw error;
     run = parseCollidingRun(options, run, wallMs);
     runResult = await runCurrent();
   }

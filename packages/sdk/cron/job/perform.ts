@@ -62,14 +62,14 @@ export async function perform<T>(
     const lease = lockTry.lease ?? (await waitForLock(delivery));
     if ("state" in lease) return lease;
     const isFinal = lockTry.begun?.isFinal ?? isLastTry();
-    const found = await runWithLease(delivery, lease, isFinal, lockTry).finally(() =>
+    const roundResult = await runWithLease(delivery, lease, isFinal, lockTry).finally(() =>
       releaseAfterWork(lease),
     );
-    if (found.state === "ran" || found.state === "failed") return found;
-    if (found.state === "stale" && ++staleLeases < MAX_STALE_LEASES) continue;
-    const delayMs = isFinal ? undefined : recheckDelayMs(delivery, found);
-    if (delayMs === undefined) return toRunResult(delivery, found);
-    delivery.sawItRunning ||= found.state === "running";
+    if (roundResult.state === "ran" || roundResult.state === "failed") return roundResult;
+    if (roundResult.state === "stale" && ++staleLeases < MAX_STALE_LEASES) continue;
+    const delayMs = isFinal ? undefined : recheckDelayMs(delivery, roundResult);
+    if (delayMs === undefined) return toRunResult(delivery, roundResult);
+    delivery.sawItRunning ||= roundResult.state === "running";
     delivery.waitRequests -= REQUESTS_PER_CHECK;
     await sleep(clock, Math.min(delayMs, delivery.remainingWaitMs()), plan.signal);
   }
@@ -153,9 +153,9 @@ async function runRound<T>(
   began: Began,
   previous?: Failure,
 ): Promise<AttemptResult<T>> {
-  const storeResult = (result: unknown) =>
+  const toStoredResult = (result: unknown) =>
     encodeResult(result instanceof ThrownSuccess ? undefined : result, plan.maxResultLength);
-  const attemptResult = await runAttempt(context, plan, began, fn, storeResult, previous);
+  const attemptResult = await runAttempt(context, plan, began, fn, toStoredResult, previous);
   if (attemptResult.state === "failed") return attemptResult;
   const { result } = attemptResult;
   if (result instanceof ThrownSuccess) throw result.thrown;
