@@ -45,13 +45,13 @@ const PARTS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The testable releases. Empty in a clone without history. */
-export const RELEASES: readonly string[] = COMMITS.filter(isKnown);
+export const RELEASES: readonly string[] = COMMITS.filter(isInClone);
 if (RELEASES.length < COMMITS.length)
   console.error(
     "NOT RUN: tests beside released versions, since this clone has no history. Run `git fetch --unshallow`.",
   );
 
-function isKnown(commit: string): boolean {
+export function isInClone(commit: string): boolean {
   try {
     execFileSync("git", ["cat-file", "-e", `${commit}^{commit}`], { cwd: ROOT, stdio: "ignore" });
     return true;

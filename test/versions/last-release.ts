@@ -3,20 +3,26 @@ import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { createVitest, type TestModule } from "vitest/node";
 import { writeScripts } from "../../scripts/lua/generate.ts";
-import { RELEASES } from "../support/released.ts";
+import { isInClone } from "../support/released.ts";
 import { KNOWN_FAILURES, type KnownFailure } from "./known-failures.ts";
 import { checkOutTests } from "./release-tests.ts";
 
 // `npm test -- versions last-release [COMMIT [PATH…]]` runs the last release's tests of public behavior against the
 // current code. This catches changes that pass every other group because they also rewrote a test's expectations.
 
+/**
+ * The commit whose tests run by default: the last release, or the end of a later series that only reworded messages and
+ * renamed internals. See docs/maintainers/testing.md before you move it.
+ */
+const BASELINE = "d4cea828";
+
 /** Well below any release's test count. A lower count means tests were skipped or not found. */
 const MIN_PASSED = 1000;
 
-const [commit = RELEASES.at(-1), ...paths] = process.argv.slice(2);
-if (commit === undefined)
-  throw new Error("the last release is not in this clone. Run `git fetch --unshallow`.");
-const isWholeCheck = commit === RELEASES.at(-1) && paths.length === 0;
+const [commit = BASELINE, ...paths] = process.argv.slice(2);
+if (!isInClone(commit))
+  throw new Error(`commit ${commit} is not in this clone. Run \`git fetch --unshallow\`.`);
+const isWholeCheck = commit === BASELINE && paths.length === 0;
 
 // Node won't run TypeScript inside `node_modules`, so use a temporary directory.
 const folder = realpathSync(mkdtempSync(join(tmpdir(), "holdfast-release-")));

@@ -9,7 +9,7 @@ const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 
 /** Excluded test folders and files, grouped by reason. Includes the names they had in every release. */
 const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
-  "they need a build, a browser or other runtimes, or take minutes": [
+  "they need a build, a browser, or other runtimes, or take minutes": [
     "test/browser/",
     "test/cli/",
     "test/platforms/",
@@ -22,8 +22,11 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     "/workerd.",
     "/durable-object.",
   ],
-  "they test the repository or the sources of the scripts": [
-    "test/docs/",
+  "they test the repository or the Lua sources": [
+    "test/docs/pages.",
+    "test/docs/readme.",
+    "test/docs/bad-day/",
+    "test/docs/fault-injection/",
     "test/support/",
     "test/groups.",
     "test/rooms.",
@@ -60,7 +63,7 @@ export async function checkOutTests(commit: string, folder: string): Promise<Why
   writeFileSync(join(folder, "scripts/setup.mjs"), "");
   rmSync(join(folder, "node_modules"));
   symlinkSync(RELEASED_LIBRARIES, join(folder, "packages/node_modules"));
-  for (const owner of [".", "test", ...globSync("examples/*/", { cwd: folder })]) {
+  for (const owner of [".", "test", ...globSync("{apps,examples}/*/", { cwd: folder })]) {
     const libraries = join(owner, "node_modules");
     symlinkSync(join(ROOT, libraries), join(folder, libraries));
   }
