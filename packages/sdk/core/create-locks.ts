@@ -157,7 +157,7 @@ export function createLocks(options: LocksOptions = {}): Locks {
   return createLocksFor("createLocks", options);
 }
 
-/** Like `createLocks`, but messages name the public function or class `maker`. */
+/** Like `createLocks`, but messages name the public function or class `apiName`. */
 export function createLocksFor(apiName: string, options: LocksOptions): Locks {
   return buildLocks(connectToStore(apiName, options, lockCommands), options);
 }

@@ -37,7 +37,7 @@ export type CronEvent = LockEvent | RunEvent;
 /** An event listener. It can be async; errors are ignored. */
 export type CronEventListener = (event: CronEvent) => unknown;
 
-/** Provides access to task state and locks. */
+/** Provides access to task state and locks, for both jobs and `once`. */
 export interface CronBackend {
   readonly commands: CronCommands;
   readonly locks: Locks;
@@ -89,6 +89,7 @@ export interface Context<Commands = CronCommands> {
   readonly host: string | null;
   readonly emit: (event: RunEvent) => void;
   readonly background: (work: Promise<unknown>) => void;
+  /** Tracks the calls in progress and their leases for `close()`. */
   readonly open: OpenRuns;
 }
 

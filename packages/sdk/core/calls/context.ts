@@ -122,7 +122,7 @@ export function createContext<Commands extends LeaseCommands>(
   };
 }
 
-/** `maker` is the name of the public function that was called. */
+/** `apiName` is the name of the public function that was called. */
 export function connectToStore<Commands extends LeaseCommands>(
   apiName: string,
   options: LocksOptions,

@@ -2,7 +2,7 @@ import type { Clock } from "../clock.ts";
 import type { LeaseMode } from "../values.ts";
 import { storedChannel } from "./channels.ts";
 
-/** Identifies one attempt to acquire a lock. */
+/** Identifies one attempt to acquire a lock. Unrelated to `claimMs`, the time allowed to confirm a reservation. */
 export interface Claim {
   /** The attempt ID, which distinguishes retries from new requests. */
   readonly attempt: string;
@@ -48,7 +48,7 @@ export interface AttemptTerms {
   readonly metadata: string;
   /** How long the lock stays unavailable after this lease expires, in milliseconds. */
   readonly lockDelayMs: number;
-  /** How long a waiter has to confirm its reservation, in milliseconds. */
+  /** The claim window: how long a waiter has to confirm its reservation, in milliseconds. */
   readonly claimMs: number;
   /** How long the attempt can stay queued, in milliseconds. 0 means unlimited. */
   readonly placeMs: number;

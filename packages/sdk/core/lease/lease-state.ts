@@ -37,7 +37,7 @@ export function closedLeaseOf(signal: AbortSignal): LeaseState | undefined {
  * requests: `extend.ts`, `convert.ts`, and `release.ts` send them and record the responses here.
  */
 export class LeaseState {
-  /** Set once the lease is serialized to JSON, after which another process may rely on it. */
+  /** Set once the lease is serialized to JSON, so another process may rely on it. Unrelated to `handover.lua`. */
   isHandedOver = false;
   /**
    * False for an adopted read/write lease until the store responds, because it may have been converted since

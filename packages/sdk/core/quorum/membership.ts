@@ -15,7 +15,7 @@ interface Membership {
   readonly greatest: number;
 }
 
-/** Script arguments for starting a new epoch if the node lost its membership (`member.lua`). */
+/** Script arguments for starting a new epoch if the node lost its membership (`membership.lua`). */
 export function epochArgs({ epochName, maxTtlMs, restarts }: Quorum): string[] {
   return [epochName(), String(maxTtlMs), restarts];
 }

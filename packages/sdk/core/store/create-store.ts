@@ -177,7 +177,7 @@ export interface ParsedTiming {
 }
 
 /**
- * Validates the options and applies defaults. `maker` is the public function that was called.
+ * Validates the options and applies defaults. `apiName` is the public function that was called.
  *
  * @throws HoldfastError `invalid-argument` for an invalid option.
  */

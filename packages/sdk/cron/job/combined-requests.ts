@@ -50,7 +50,7 @@ export function combinedRequests(
       if (work.state === "began") throw unknownStateError();
       return needsLock(work) ? { lease } : work;
     }
-    // Listing the job is deferred until the lease is being renewed.
+    // The attempt has already begun, so `send` only adds the job to the job list, now that the lease is being renewed.
     const send = async (begin: BeginAsk, options: RunOptions) => {
       if (work.isUnlisted) await commands.listJob?.(begin, options);
       return work;

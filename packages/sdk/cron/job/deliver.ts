@@ -27,7 +27,7 @@ export interface Run extends Attempt {
 
 type Work<T> = (run: Run) => T | Promise<T>;
 
-/** Implements `cron.run`. */
+/** Implements `cron.run`. Each call is one delivery of an occurrence, and a scheduler may deliver it many times. */
 export async function deliver<T>(
   context: JobContext,
   options: CronRunOptions,

@@ -30,6 +30,7 @@ interface DeliveryState<T> {
   readonly requests: JobRequests;
   readonly fn: (run: Attempt) => T | Promise<T>;
   remainingWaitMs(): number;
+  /** How many more requests the call may spend on waiting. */
   waitRequests: number;
   sawItRunning: boolean;
 }

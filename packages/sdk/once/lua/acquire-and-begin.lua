@@ -1,7 +1,7 @@
 -- Returns the stored outcome for a `once` key. If none applies to this call, tries to acquire the key's lock
 -- and start an attempt.
 --
--- KEYS  the five lock keys, then the task
+-- KEYS  the five lock keys, then the task, then the lock attempt's cancellation key
 -- ARGV  the five arguments of the locks' acquire.lua, then see `args`
 -- reply {{"skipped"}, answer}: the lock wasn't needed. The answer is
 --         {"succeeded", 1 if the result is stored, result, its types}: a kept or shared result

@@ -3,7 +3,7 @@
 --
 -- KEYS  1 the task
 -- ARGV  see `args`
--- reply same as begin.lua, the equivalent for jobs
+-- reply same as cron/lua/begin.lua, the equivalent for jobs
 --
 -- Atomic so that only one of two concurrent calls starts an attempt.
 --@acknowledged began

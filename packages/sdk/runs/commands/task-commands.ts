@@ -42,7 +42,7 @@ export interface BeginAsk {
    * clears its fingerprint on failure.
    */
   readonly fingerprint: string;
-  /** This call's ID in the history if it's skipped. */
+  /** Identifies this call. Used to recognize a retried or withdrawn start, and as a skipped call's history ID. */
   readonly id: string;
   /** True if the lock is known to be held for this task. */
   readonly held: boolean;

@@ -2,7 +2,8 @@
 -- first because the general path uses several times more CPU. A function that returns nil has written
 -- nothing, and the general path reuses the record and time read here.
 --
--- Both paths must send the same commands and return the same reply (test/stores/memory/differential/both-ways.ts).
+-- Both paths must send the same commands and return the same reply
+-- (test/stores/memory/differential/both-ways.ts).
 local Clock = require('locks.clock')
 local Form = require('locks.form')
 local Holders = require('locks.holders')

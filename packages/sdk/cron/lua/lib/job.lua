@@ -1,5 +1,5 @@
--- The job record holds state shared by all of a job's occurrences. `once` keys have no job, so their scripts
--- pass nil, which makes the recording functions no-ops.
+-- The job record holds state shared by all of a job's occurrences. If a newer version wrote the record,
+-- `Job.read` returns nil, which makes the recording functions no-ops.
 local Clock = require('locks.clock')
 local Hash = require('runs.hash')
 local Ttl = require('runs.ttl')

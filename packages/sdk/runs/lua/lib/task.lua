@@ -1,5 +1,5 @@
 -- Task records. A task is a job occurrence or a `once` key. An attempt is one execution of the task's
--- function while holding its lock. (In the lock scripts, an attempt is one acquire call.)
+-- function while holding its lock. (In the lock scripts, an attempt is one bid for a lease.)
 --
 -- A script can be terminated after any command, with no rollback, so each change is committed by a single
 -- `Task.write`. Earlier writes have no effect on their own. Later writes are redone by a retry or a
