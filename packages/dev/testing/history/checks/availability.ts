@@ -10,8 +10,8 @@ export const outages: Check = ({ operations, faults }, { recoveryMs }, report) =
     const { op, invoked, granted, lost } = record;
     const { ttlMs = 0, lastsMs = ttlMs } = invoked;
     if (!granted || !lost || lastsMs <= ttlMs || ttlMs < recoveryMs) continue;
-    // The holder's own release may have ended the lease on the server. An update's lease stays active until that
-    // release returns.
+    // Skip a loss reported after the holder started releasing, because that release may be what ended the lease on the
+    // server. This can happen in an update, whose lease stays active until the release returns.
     if (record.releasing && record.releasing.at <= lost.at) continue;
     const calmFrom = lost.at - recoveryMs;
     if (calmFrom < granted.at || lost.at >= invoked.at + lastsMs * SHORTEST - recoveryMs) continue;

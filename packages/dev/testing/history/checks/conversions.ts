@@ -5,8 +5,8 @@ import { countWhile } from "../intervals.ts";
 import type { Conversion, OperationRecord } from "../operation-record.ts";
 
 /**
- * A lease changes weight only on request, and once per request. A request is rejected only if there are, or may be,
- * other holders. Uses server states.
+ * Checks upgrades and downgrades against the server states. A lease changes weight only when its holder requests it,
+ * and once per request. The server rejects a conversion only if there are, or may be, other holders.
  */
 export const conversions: Check = perName((name, _, report) => {
   if (name.states.length === 0) return;
@@ -18,7 +18,8 @@ function askedFor({ history, name, served }: NameHistory, report: Report): void 
   const used = new Map<Operation, number>();
   for (const { op, from, weight, continues } of served.all) {
     const asked = history.operations.get(op)?.conversions ?? [];
-    // If a downgrade is lost and the following upgrade arrives, the token changes but the weight doesn't.
+    // An unchanged weight still counts as a conversion if the holder requested one. When a downgrade request is lost
+    // and the following upgrade arrives, the token changes but the weight doesn't.
     if (!continues || (continues.weight === weight && asked.length === 0)) continue;
     if (history.faults.exclusion.overlap(continues.from, from)) continue;
     const next = used.get(op) ?? 0;
@@ -48,7 +49,7 @@ function statesDuring(states: readonly ServerState[], { asked, refused }: Conver
 
 function isAlone({ at, holders, closedUntil = 0 }: ServerState, op: Operation, askedAt: number): boolean {
   return (
-    // During a lock-delay, an expired holder may still be working.
+    // The holder doesn't count as alone during a lock-delay, because an expired holder may still be working.
     closedUntil <= Math.max(at, askedAt) &&
     holders.some((holder) => holder.op === op) &&
     holders.every((holder) => holder.op === op || holder.until <= at)

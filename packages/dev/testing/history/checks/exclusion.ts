@@ -86,7 +86,7 @@ function holdEnd(
     faults.touching(client).overlap(invoked.at, at)
   )
     return Number.POSITIVE_INFINITY;
-  // The hold time starts when the grant is confirmed.
+  // The hold time starts when the grant is confirmed, so allow one extra claim window for a lease that doesn't renew.
   const confirmedMs = lastsMs > ttlMs ? 0 : claimMs;
   return granted.at + confirmedMs + Math.max(lastsMs, ttlMs) * LONGEST + promptMs;
 }

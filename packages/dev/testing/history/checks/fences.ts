@@ -6,8 +6,9 @@ import { listFences, type Token } from "../operation-record.ts";
 import { weightAt } from "./conversions.ts";
 
 /**
- * Each fencing token is greater than the lock's earlier tokens. A grant is known to be earlier if the server states
- * show it, if its client received it before the other call started, or if the leases can't overlap.
+ * Each fencing token is greater than the lock's earlier tokens. Grant A is known to be earlier than grant B if the
+ * server states show it, if A's client received A before B's call started, or if A was received first and the two
+ * leases can't overlap.
  */
 export const fences: Check = perName((name, _, report) => {
   byServer(name, report);
@@ -18,7 +19,8 @@ const NONE: Pick<Token, "fence" | "op"> = { fence: Number.NEGATIVE_INFINITY, op:
 
 function byServer({ name, served }: NameHistory, report: Report): void {
   const owners = new Map<number, Operation>();
-  // Tokens issued by one script may be in any order.
+  // Tokens issued by one script may be in any order, so compare each with `before`, the highest token from earlier
+  // scripts.
   let before = NONE;
   let latest = NONE;
   let script: ServerState | undefined;
@@ -43,8 +45,9 @@ function byClients(named: NameHistory, report: Report): void {
   const { name } = named;
   const tokens = named.granted.flatMap((record) => {
     const isExempt = exemptFrom(named, record) < Number.POSITIVE_INFINITY;
-    // A paused client may receive a token after its lease has ended and after later grants. This happens with
-    // conversions, and with grants that arrive while the client's clocks are stopped.
+    // Arrival order shows grant order only for a token that arrived while its lease was valid. A paused client may
+    // receive a token after its lease has ended and after later grants. This happens with conversions, and with grants
+    // that arrive while the client's clocks are stopped.
     const { granted, reliance } = record;
     const cameInTime = granted && reliance && granted.until >= granted.at;
     const reliedUntil = cameInTime ? reliance.to : Number.NEGATIVE_INFINITY;

@@ -49,7 +49,10 @@ function isEndHidden({ at, until, clockLagMs }: Granted): boolean {
   return clockLagMs !== undefined && at - clockLagMs < until;
 }
 
-/** A new lease has time left on its holder's clocks, and a lease ended by its own release isn't reported as lost. */
+/**
+ * Checks what clients are told about their leases. A newly granted lease has time left on its holder's clocks. A
+ * release that ended the lease doesn't report it as lost.
+ */
 export const answers: Check = (history, _, report) => {
   for (const { op, granted, lost, reliance } of history.operations.values())
     if (granted && lost?.at === granted.at && reliance && reliance.to <= granted.at && !isEndHidden(granted))
@@ -98,8 +101,8 @@ export const lasting: Check = (history, { promptMs, aftermathMs = 0 }, report) =
 };
 
 /**
- * A holder detects a lost lease by the time the lease expires. A frozen client detects it before any extension.
- * Releasing a lost lease never reports success, unless the loss was undetectable.
+ * A holder detects a lost lease by the time the lease expires. A frozen client may detect the loss later, but must do
+ * so before the lease is extended. Releasing a lost lease never reports success, unless the loss was undetectable.
  */
 export const loss: Check = (history, { toleranceMs }, report) => {
   for (const record of history.operations.values()) {

@@ -5,8 +5,10 @@ import type { OperationRecord } from "../operation-record.ts";
 
 /**
  * A failed or released operation soon disappears from the server. A failed operation's lease and queue entry are gone
- * `graceMs` after the last fault. If the history records all faults, they're gone within `promptMs` when there's no
- * client or server fault, and otherwise soon after the fault.
+ * `graceMs` after the last fault.
+ *
+ * If the history records all faults, the deadline is `promptMs` after the operation ends. If there's a client or server
+ * fault, the deadline moves to soon after that fault.
  */
 export const leftovers: Check = perName(({ history, name, states, served }, measures, report) => {
   const { operations, faults, lastAt } = history;
@@ -20,7 +22,7 @@ export const leftovers: Check = perName(({ history, name, states, served }, meas
       if (!due.has(record)) due.set(record, findDue(history, record, measures));
       const gone = due.get(record);
       if (!gone || until <= gone.by || faults.exclusion.overlap(record.invoked.at, at)) return;
-      // The server may have ended the lease long before the response arrived.
+      // Count later grants from when the server ended the lease, which may be long before the response arrived.
       const endedAt = Math.min(gone.at, ...served.of(op).map(({ to }) => to));
       const { remembered = Number.POSITIVE_INFINITY } = measures;
       if (record.released && served.endedIn(endedAt, at) >= remembered) return;
@@ -69,8 +71,9 @@ function findDue(history: History, record: OperationRecord, measures: Measures):
 }
 
 /**
- * Whether the operation had a lease or queue entry when its call ended, created by a request the client knows about. A
- * network duplicate may run while the rejection is still in flight.
+ * Whether the operation had a lease or queue entry when its call ended, created by a request the client knows about. An
+ * entry created by a network duplicate doesn't count. The duplicate may run while the original request's rejection is
+ * still in flight.
  */
 function isOwnDoing(states: readonly ServerState[], op: Operation, endedAt: number): boolean {
   const earlier = states.filter(({ at }) => at <= endedAt);
@@ -88,7 +91,7 @@ function goneBy(
 ): number {
   if (promptMs === undefined)
     return quietAt === undefined ? Number.POSITIVE_INFINITY : Math.max(quietAt, at) + graceMs;
-  // A call sends its last requests before it ends.
+  // Include faults from just before the call ended, because that's when it sent its last requests.
   const sentAt = at - promptMs;
   const touching = faults.touching(client);
   if (!touching.overlap(sentAt, at + promptMs)) {
@@ -96,7 +99,8 @@ function goneBy(
     const lastFaultAt = touching.endOf(at);
     return (Number.isNaN(lastFaultAt) ? at : Math.max(at, lastFaultAt + aftermathMs)) + promptMs;
   }
-  // The client may wait for a final response that never arrives, and many retries make its backoff long.
+  // A fault may have disrupted cleanup, so allow extra time after the faults stop. The client may wait for a final
+  // response that never arrives, and its backoff is long after many retries.
   const calm = Math.max(faults.calmFrom(client, sentAt, 2 * aftermathMs + promptMs), at);
   return calm + Math.min(calm - at, aftermathMs) + aftermathMs + promptMs;
 }

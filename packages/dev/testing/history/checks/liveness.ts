@@ -26,8 +26,9 @@ const endless: Check = (history, { livenessMs = Number.POSITIVE_INFINITY }, repo
 const LONGEST = 1.02;
 
 /**
- * If its requests get responses, a wait for one lock ends after `waitMs`, or as soon as its frozen client resumes. The
- * timeout may start at the first response, because a Worker can't know the time before then.
+ * A wait for one lock ends after `waitMs`, provided that its requests get responses. If the client is frozen at that
+ * point, the wait ends as soon as the client resumes. The timeout may start at the first response, because a Worker
+ * can't know the time before then.
  */
 const overdue: Check = ({ operations, faults }, { promptMs, aftermathMs = 0 }, report) => {
   if (promptMs === undefined) return;
@@ -45,7 +46,10 @@ const overdue: Check = ({ operations, faults }, { promptMs, aftermathMs = 0 }, r
   }
 };
 
-/** Whether requests get responses and timers fire on time once the client is running. */
+/**
+ * Whether a wait should still end on time despite this fault: requests get responses, and timers fire on time once the
+ * client is running.
+ */
 function leavesWaitsAlone({ breaks, only, clockStopped }: Fault): boolean {
   return only === "notifications" || (breaks === "client" && !clockStopped);
 }
@@ -73,7 +77,8 @@ const idle = perName(({ history, name, states }, { idleMs }, report) => {
     }
     if (freeSince?.first !== first.op) freeSince = { first: first.op, at: free };
     const from = freeSince.at;
-    // Nobody polls if every waiter is dead or acquired the lock before a late duplicate created its queue entry.
+    // The lock may stay free if no waiter is polling. A waiter doesn't poll if it's dead, or if it already acquired the
+    // lock and its queue entry came from a late duplicate request.
     const alive = state.queue.some(({ op }) => {
       const record = operations.get(op);
       if (!record || record.ended || (record.granted && record.granted.at <= from)) return false;

@@ -35,8 +35,8 @@ const servedOnce = perName(({ history, name, served }, measures, report) => {
     if (!before || history.faults.exclusion.overlap(before.from, serve.from)) continue;
     const { op, from, fence, attempt, weight, continues } = serve;
     const { conversions = [], names = [] } = history.operations.get(op) ?? {};
-    // A conversion may change the token (see the `conversions` check). So may acquiring multiple locks one at a time,
-    // because they get a common token.
+    // An attempt normally keeps one token, with two exceptions. A conversion may change it (see the `conversions`
+    // check). Multiple locks acquired one at a time may also change tokens, because they end up sharing one.
     const converted =
       continues && (continues.weight !== weight || conversions.length > 0 || names.length > 1);
     if (from < before.to) report`${from}: the server held ${{ name }} for ${{ op }} twice at ${{ at: from }}`;
@@ -61,7 +61,8 @@ const queuedOnce = perName(({ history, name, states }, _, report) => {
     const { op } = last;
     const record = history.operations.get(op);
     if (!record || history.faults.order.overlap(record.invoked.at, at)) continue;
-    // A call that missed its lease retries with a new attempt. The old attempt's release may be lost.
+    // After a fault, an older attempt may still hold the lock while a new one waits. A call that missed its lease
+    // retries with a new attempt, and the request that releases the old attempt may be lost.
     const isDisturbed = history.faults.touching(record.client).overlap(record.invoked.at, at);
     const held = holders.some(
       (holder) => holder.op === op && holder.until > at && (holder.attempt === last.attempt || !isDisturbed),
@@ -76,7 +77,7 @@ export const withdrawals: Check = perName(({ history, name, states, withdrawn },
   const cancelled = new Map<string, Withdrawn>();
   let next = 0;
   states.forEach(({ at, holders, queue }, i) => {
-    // Start with the state that was current when the cancellation was recorded.
+    // Check each cancellation against the state that was current when it was recorded, and every later state.
     for (let one = withdrawn[next]; one && one.state <= i; one = withdrawn[++next])
       cancelled.set(encodeKey(one), one);
     if (cancelled.size === 0) return;

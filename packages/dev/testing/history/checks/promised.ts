@@ -16,7 +16,8 @@ export const wholeLease: Check = perName((named, { travelMs, toleranceMs, afterm
     const holder = granted && holderAt(named, record, granted.at);
     if (!granted || !holder || invoked.ttlMs === undefined) continue;
     const begun = served.of(op).find(({ attempt }) => attempt === holder.attempt)?.from ?? invoked.at;
-    // With multiple locks, one may have to wait while another's request is retried.
+    // If a fault may have delayed the lease, count its TTL from the server's grant. With multiple locks, any fault can
+    // delay it, because one lock may have to wait while the request for another is retried.
     const isLate =
       record.names.length > 1
         ? history.faults.felt(record.client, begun, granted.at, aftermathMs)
@@ -51,11 +52,12 @@ export const lockDelay: Check = perName(({ history, name, granted, served }, { t
     const { lockDelayMs = 0, ttlMs = 0, lastsMs = ttlMs } = invoked;
     const last = served.of(op).at(-1);
     if (lockDelayMs === 0 || !told || !last || last.takenAt !== undefined) continue;
-    // A late duplicate request was granted without the caller's knowledge.
+    // Skip a lease that the server granted to a late duplicate request, without the caller's knowledge.
     if (last.from > told.at && !last.continues) continue;
     const next = served.all.find(({ from, continues }) => from >= last.to && !continues);
     if (!next || next.from >= last.to + lockDelayMs - toleranceMs) continue;
-    // A late release still ends the delay. A client releases automatically when it stops renewing or is closed.
+    // A release ends the lock-delay even after the lease has expired. That includes the automatic release that a client
+    // sends when it stops renewing or is closed.
     const byItself = lost && (lastsMs > ttlMs || faults.touching(client).overlap(lost.at, lost.at));
     if (byItself || (releasing && releasing.at <= next.from)) continue;
     if (faults.exclusion.overlap(invoked.at, next.from)) continue;
@@ -67,6 +69,6 @@ export const lockDelay: Check = perName(({ history, name, granted, served }, { t
 function holderAt(named: NameHistory, { op, invoked }: OperationRecord, at: number) {
   if (named.history.faults.exclusion.overlap(invoked.at, at)) return undefined;
   const own = named.stateAt(at)?.holders.filter((holder) => holder.op === op && holder.until > at);
-  // An abandoned attempt may still be stored.
+  // Pick the lease that expires last, because an abandoned attempt's lease may still be stored.
   return own?.sort((a, b) => b.until - a.until)[0];
 }

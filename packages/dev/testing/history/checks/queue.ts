@@ -38,7 +38,7 @@ function places(
   const isAside = (waiter: ServerWaiter, { aside = [] }: ServerState) =>
     aside.some((other) => sameWaiter(other, waiter));
   for (const waiter of left) {
-    // A skipped waiter keeps its position.
+    // A skipped waiter leaves `queue` for `aside`, but doesn't lose its position.
     if (isAside(waiter, state)) continue;
     const moved = come.some((other) => sameWaiter(other, waiter));
     if (!mayLeave(name, waiter, state, measures))
@@ -58,7 +58,8 @@ function mayLeave(
   const record = history.operations.get(op);
   if (!record || hasGivenUp(record, at, toleranceMs)) return true;
   if (holders.some((holder) => holder.op === op) || served.of(op).some(({ from }) => from < at)) return true;
-  // An interrupted script may have removed the waiter before the client retried the cancellation.
+  // Accept a cancellation recorded shortly after the waiter left. An interrupted script may have removed the waiter
+  // before the client retried the cancellation.
   if (withdrawn.some((one) => one.op === op && one.at <= at + promptMs)) return true;
   const { invoked, client } = record;
   return history.faults.order.overlap(invoked.at, at) || history.faults.down(client).overlap(invoked.at, at);
@@ -75,8 +76,8 @@ function hasGivenUp({ invoked, ended }: OperationRecord, at: number, toleranceMs
 }
 
 /**
- * No fair request is granted ahead of an earlier waiter. A client that gave up may send one more late request and
- * rejoin at the back of the queue.
+ * No fair request is granted ahead of an earlier waiter. Waiters that gave up are ignored, because a late request from
+ * one may put it back at the end of the queue.
  */
 function grantsInOrder(
   { history, name }: NameHistory,
@@ -90,7 +91,7 @@ function grantsInOrder(
   for (const holder of now.holders) {
     if (!history.operations.get(holder.op)?.fair) continue;
     if (before.holders.some((other) => sameWaiter(other, holder))) continue;
-    // A skipped waiter was ahead of the whole queue.
+    // Granting the lock to a skipped waiter overtakes nobody, because that waiter was ahead of the whole queue.
     if (before.aside?.some((other) => sameWaiter(other, holder))) continue;
     const place = before.queue.findIndex((waiter) => sameWaiter(waiter, holder));
     const ahead = place < 0 ? before.queue : before.queue.slice(0, place);
@@ -104,9 +105,11 @@ function grantsInOrder(
 }
 
 /**
- * Checks FIFO order as clients see it: a client that knew it was queued before another called acquire gets the lock
- * first. Applies only to exclusive leases, since non-exclusive ones can overlap, and only without server states, which
- * are more precise. Any fault on the waiting client, even a lost notification, may cost it its position.
+ * Checks FIFO order as clients see it: if client A knew it was queued before client B called acquire, A gets the lock
+ * first. A is exempt if any fault affected it, since even a lost notification may cost it its position.
+ *
+ * Applies only to exclusive leases, since non-exclusive ones can overlap. Skipped if the history has server states,
+ * which show the order more precisely.
  */
 export const overtaking: Check = perName(({ history, name, states, asked }, _, report) => {
   if (states.length > 0) return;

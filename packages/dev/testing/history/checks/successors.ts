@@ -15,7 +15,7 @@ export const successors: Check = perName((named, measures, report) => {
   const { faults, operations, lastAt } = history;
   for (const death of faults.all) {
     if (death.breaks !== "client" || death.until !== Number.POSITIVE_INFINITY) continue;
-    // The dead client's last requests have arrived by then.
+    // Look at the server state `promptMs` after the client died, when its last requests have arrived.
     const at = death.at + promptMs;
     const found = successorAt(named, at, measures);
     if (!found) continue;
@@ -46,7 +46,8 @@ function successorAt(named: NameHistory, at: number, { promptMs = 0, claimMs: us
   const queue = records(state?.queue ?? []);
   const waiter = queue.find(isAlive);
   if (!state || !waiter || leases.length === 0 || records(leases).some(isAlive)) return undefined;
-  // A late duplicate request created this entry.
+  // This client isn't really waiting. It already acquired the lock, and a late duplicate request created its queue
+  // entry.
   if (waiter.granted && waiter.granted.at <= at) return undefined;
 
   const dead = [...records(leases), ...queue.slice(0, queue.indexOf(waiter))];

@@ -10,10 +10,12 @@ export const claims: Check = perName(({ history, name, served, states }, measure
     const { op, from } = serve;
     const record = history.operations.get(op);
     const claimMs = record?.invoked.claimMs ?? measures.claimMs;
-    // An unfair request can acquire a free lock ahead of other waiters, even while queued.
+    // Skip unfair requests. They can acquire a free lock directly even while queued, so the grant may not be a
+    // reservation.
     if (!serve.fromQueue || !record?.fair || claimMs === undefined) continue;
     if (serve.begunIn.requestedBy?.includes(op)) continue;
-    // After data loss, the server may grant the lock again to a client that holds and renews it.
+    // Look for data loss since the client first got the lock. After data loss, the server may grant the lock again to a
+    // client that still holds and renews it.
     const knownSince = Math.min(record.granted?.at ?? from, from);
     if (history.faults.exclusion.overlap(knownSince, serve.to)) continue;
     const limit = from + claimMs + measures.toleranceMs;
@@ -44,13 +46,14 @@ function byOwnRequest(states: readonly ServerState[], at: number, op: Operation)
   // The lock was free, so only the first waiter's request can have acquired it.
   const wasFree = before?.holders.every(({ until }) => until < at) === true;
   if (wasFree && before?.queue[0]?.op === op) return true;
-  // If the first waiter polls, the server waits for its request until a later waiter is allowed to overtake it.
+  // A first waiter that polls gets the lock through its own request. The server waits for that request until a later
+  // waiter is allowed to overtake it.
   return before?.queue[0]?.polls === true || before?.aside?.some((waiter) => waiter.op === op) === true;
 }
 
 /**
- * A release atomically grants the lock to the next waiter. Only a `fair: false` client may leave it free, for at most
- * `passedMs` after first bypassing that waiter.
+ * A release atomically grants the lock to the next waiter. Only a release by a `fair: false` client may leave the lock
+ * free, and only within `passedMs` of the first time that waiter was bypassed.
  */
 export const handOn: Check = perName(({ history, name, states, served }, measures, report) => {
   const { handsOn, passedMs = 0, toleranceMs } = measures;
@@ -89,7 +92,8 @@ export const places: Check = perName((name, measures, report) => {
     const { waitMs, claimMs, ttlMs = 0 } = history.operations.get(serve.op)?.invoked ?? {};
     const at = since.get(encodeKey(serve));
     if (!serve.fromQueue || waitMs === undefined || claimMs === undefined || at === undefined) continue;
-    // A request at the very end of the wait may find the lock free.
+    // Check only grants that are clearly reservations, because the waiter's own request may acquire a free lock at the
+    // very end of the wait.
     if (ttlMs <= claimMs || serve.firstUntil > serve.from + claimMs + toleranceMs) continue;
     if (serve.from <= at + waitMs * LONGEST + toleranceMs || history.faults.order.overlap(at, serve.from))
       continue;
@@ -115,7 +119,8 @@ function isByOwnLateRequest({ history }: NameHistory, { op, from, begunIn }: Ser
 function hasRejoined({ states }: NameHistory, serve: Serve, since: number): boolean {
   const isWaiting = ({ queue, aside = [] }: ServerState) =>
     [...queue, ...aside].some((waiter) => encodeKey(waiter) === encodeKey(serve));
-  // Compare by position, because a server resuming from a freeze runs many requests at the same timestamp.
+  // Find earlier states by index rather than by time, because a server resuming from a freeze runs many requests at the
+  // same timestamp.
   const earlier = states.slice(0, states.indexOf(serve.begunIn));
   const rejoined = earlier[earlier.findLastIndex((state) => !isWaiting(state)) + 1];
   return rejoined !== undefined && rejoined.at >= since;
@@ -150,11 +155,12 @@ export const wakeUps: Check = perName(({ history, name, served }, measures, repo
     const { client, granted, ended } = record;
     // The client already acquired the lock. A late duplicate created this queue entry.
     if (granted && granted.at < from) continue;
-    // With multiple locks, a confirmed lease may be released immediately if another was lost.
+    // A lease that was extended past `by` counts as confirmed even if it ended sooner. A call for multiple locks may
+    // release a confirmed lease immediately if it lost another of its locks.
     const isConfirmed = to > by || seenIn.holders.some((holder) => holder.op === op && holder.until > by);
     const knows =
       isConfirmed || (granted && granted.at <= by && (findFence(record, name) ?? fence) === fence);
-    // Locks acquired together get a common token, which may be greater.
+    // Locks acquired together get a common token, so the client may report a greater token than this grant's.
     const isRaised = served.of(op).some(({ continues }) => continues?.from === from);
     if (knows || isRaised || by > history.lastAt || (ended && ended.at <= by)) continue;
     if (history.faults.felt(client, from, by, aftermathMs) || history.faults.deaf(client).overlap(from, by))

@@ -8,9 +8,9 @@ import type { Budget } from "./budget.ts";
 export interface Configuration {
   readonly used: number;
   readonly held: readonly Item[];
-  /** Requests that haven't taken effect yet. */
+  /** Acquire calls that have started but haven't taken effect yet. */
   readonly open: readonly Item[];
-  /** Rejections that aren't explained yet. */
+  /** Rejected calls that still need a cause, because their weight has fit at every point so far. */
   readonly unexplained: readonly Item[];
 }
 
@@ -41,8 +41,9 @@ export function released(before: Configuration, item: Item): Configuration {
 }
 
 /**
- * Every way an open item can acquire the lock now: alongside the current holders, or after some eligible holders
- * release. Releases happen as late as possible, because a holder can only explain rejections until it releases.
+ * Returns every way an open item can acquire the lock now: alongside the current holders, or after some eligible
+ * holders release. Holders release only when the item needs the room, because keeping them may explain a later
+ * rejection.
  */
 export function afterAcquiring(
   before: Configuration,
@@ -115,7 +116,7 @@ export function listItems(name: NameHistory, model: LockModel, lingerMs: number)
     const weight = findWeight(model, record);
     const ghost = { record, kind: "ghost", weight, call, due: NEVER, free: call, gone: NEVER } as const;
     if (granted && reliance) {
-      // A converted lease may be released at any time, as far as its client can tell.
+      // Model each conversion as a ghost, because its client can't tell when the converted lease is released.
       for (const conversion of conversions) {
         const { index } = conversion.asked;
         add({ ...ghost, weight: findWeight(model, conversion), call: index, free: index });
@@ -123,12 +124,12 @@ export function listItems(name: NameHistory, model: LockModel, lingerMs: number)
       const to = Math.min(reliance.to, conversions[0]?.asked.at ?? NEVER, exemptFrom(name, record));
       const gone = released?.outcome === "released" ? released.index : NEVER;
       const free = Math.min(rightBefore(history.events, to), gone);
-      // Nothing is known about a lease that its holder could not rely on.
+      // If the holder could never rely on the lease, nothing is known about it, so model it as a ghost.
       add(to <= reliance.from ? ghost : { ...ghost, kind: "lease", due: granted.index, free, gone });
     } else if (ended?.type !== "failed") add(ghost);
-    // With multiple locks, any of them may have caused the rejection.
+    // Ignore a rejected call for multiple locks, because any of them may have caused the rejection.
     else if (!waits && record.names.length === 1) {
-      // A rejection is also explained by a possible waiter or by possible data loss on the server.
+      // A rejection needs no conflicting holder if a client may have been waiting or the server may have lost data.
       const explained =
         waiting.overlap(call, ended.index) ||
         history.faults.exclusion.overlap(invoked.at - lingerMs, ended.at);

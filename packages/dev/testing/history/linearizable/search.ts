@@ -9,7 +9,10 @@ import {
   released,
 } from "./configuration.ts";
 
-/** A position at which an item becomes possible, or must have taken effect. */
+/**
+ * A position in the history at which an item may start to take effect (`call`), must have taken effect (`due`), or must
+ * have been released (`gone`).
+ */
 interface Step {
   readonly place: number;
   readonly what: "call" | "due" | "gone";
@@ -86,8 +89,8 @@ function follow(before: Configuration, { place, what, item }: Step, limits: Limi
 }
 
 /**
- * Returns `start` plus the configurations where an open item has already taken effect and explains a rejection. Must
- * run before a release or the end of a rejected call.
+ * Returns `start` plus the configurations in which an open item acquires the lock early and so explains a rejection.
+ * Call it before processing a release or the end of a rejected call.
  */
 function explained(start: Configuration, limits: Limits, place: number): Configuration[] {
   const found = [start];
