@@ -59,7 +59,7 @@ it("no page has an empty block where a measurement writes its results", () => {
 });
 
 /** These pages ship without the source files, so they mention paths instead of linking to them. */
-const namingSources = ["benchmarks", "checking", "quorum-tokens"].map(
+const namingSources = ["benchmarks", "checking", "glossary", "quorum-tokens", "recipes", "testing"].map(
   (page) => `docs/maintainers/${page}.md`,
 );
 
