@@ -1,4 +1,4 @@
-# Runs everything that a merge needs, on each pull request and on the main branch.
+# Runs everything required for a merge on every pull request and every push to main.
 name: ci
 on:
   pull_request:

@@ -1,4 +1,4 @@
-# Runs each group of `.ci/run` as a job of its own. The workflows `ci`, `nightly` and `release` call it.
+# Runs each `.ci/run` group as a separate job. Called by the `ci`, `nightly`, and `release` workflows.
 name: groups
 on:
   workflow_call:
@@ -36,12 +36,12 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
-          fetch-depth: 0 # the tests run earlier commits beside this one
+          fetch-depth: 0 # compatibility tests run earlier commits alongside this one
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 20 # the oldest that is supported; the workspace brings its own for the tools
-      # The runner has Chrome and Firefox, and conda for other versions of Redis.
+          node-version: 20 # oldest supported version; the workspace installs its own Node for tooling
+      # The runner already has Chrome, Firefox, and conda (used to install other Redis versions).
       - run: sudo apt-get update && sudo apt-get install --yes redis-server lua-check
       - if: matrix.group == 'apps'
         run: sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb

@@ -1,5 +1,5 @@
-# What takes too long for a merge, or must not stop one: all mutants, seeds that have never run, the tests in real
-# time without a second try, and the audit of the bundled libraries. A failed test prints the seed that repeats it.
+# Runs checks that are too slow for a merge or must not block one: all mutants, new seeds, real-time tests without
+# retries, and the audit of bundled libraries. A failing test prints the seed that reproduces it.
 name: nightly
 on:
   schedule:
@@ -29,10 +29,10 @@ jobs:
       matrix:
         include:
           - { name: all mutants, options: --mutants }
-          - { name: new seeds of locks, options: --seeds 1000, new-seeds: true }
-          - { name: new seeds of quorums, options: --seeds 200 --primitive quorum, new-seeds: true }
-          - { name: new seeds of jobs, options: --seeds 200 --primitive cron, new-seeds: true }
-          - { name: new seeds of once, options: --seeds 200 --primitive once, new-seeds: true }
+          - { name: new lock seeds, options: --seeds 1000, new-seeds: true }
+          - { name: new quorum seeds, options: --seeds 200 --primitive quorum, new-seeds: true }
+          - { name: new job seeds, options: --seeds 200 --primitive cron, new-seeds: true }
+          - { name: new once seeds, options: --seeds 200 --primitive once, new-seeds: true }
     steps:
       - uses: actions/checkout@v6
         with:
@@ -40,7 +40,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 20
-      # Each run of this workflow has a thousand seeds of its own, above those that the tests and the manual name.
+      # Each workflow run gets its own range of 1,000 seeds, above any used in the tests or docs.
       - run: npm run simulate -- ${{ matrix.options }} --jobs "$(nproc)" ${NEW_SEEDS:+--from $((100000 + GITHUB_RUN_NUMBER * 1000))}
         env:
           NEW_SEEDS: ${{ matrix.new-seeds }}

@@ -1,6 +1,6 @@
-# Publishes the package to npm when somebody with the right to push tags pushes one, such as v1.2.0. npm trusts this
-# workflow (package settings, "Trusted publisher"), so there is no token to keep. That can only be set up for a
-# package that exists: RELEASING.md has the steps of the first two releases.
+# Publishes the package to npm when someone with permission pushes a tag such as v1.2.0. npm trusts this workflow
+# ("Trusted publisher" in the package settings), so there's no token to store. Trusted publishing can only be set up
+# for an existing package. See RELEASING.md for the first two releases.
 name: release
 on:
   push:
@@ -14,7 +14,7 @@ jobs:
     needs: groups
     permissions:
       contents: read
-      id-token: write # signs the provenance: which commit and workflow built the package
+      id-token: write # signs the provenance, which records the commit and workflow that built the package
     runs-on: ubuntu-latest
     environment: npm
     steps:
@@ -24,8 +24,8 @@ jobs:
           node-version: 24
           registry-url: https://registry.npmjs.org
       - run: npm run setup
-      # The first version is published by hand, and its tag starts this workflow too.
-      - name: Publish, unless npm has this version
+      # The first version is published manually, but its tag still triggers this workflow.
+      - name: Publish unless this version is already on npm
         run: |
           if [ -n "$(npm view "holdfast@${GITHUB_REF_NAME#v}" version 2>/dev/null)" ]; then
             echo "npm already has $GITHUB_REF_NAME."

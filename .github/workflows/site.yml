@@ -1,4 +1,4 @@
-# Publishes the manual to GitHub Pages. In the repository's settings, under Pages, choose the source "GitHub Actions".
+# Publishes the docs to GitHub Pages. Under Settings > Pages in the repository, set the source to "GitHub Actions".
 name: site
 on:
   push:

@@ -1,6 +1,6 @@
-# Runs `doctor` and the store's contract on a hosted Upstash database, once the repository has the secrets
-# UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN. Without them, the job `verify` shows as skipped.
-# docs/start/install.md says what a run costs and leaves behind.
+# Runs `doctor` and the store contract tests against a hosted Upstash database. The `verify` job is skipped unless the
+# UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN repository secrets are set.
+# See docs/start/install.md for what a run costs and what data it leaves behind.
 name: upstash
 on:
   schedule:
@@ -10,14 +10,14 @@ permissions:
   contents: read
 concurrency: upstash
 jobs:
-  # The condition of a job cannot read secrets, so this job tells the next one whether they are set.
+  # Job conditions can't read secrets, so this job tells the next one whether they're set.
   secrets:
     runs-on: ubuntu-latest
     outputs:
       found: ${{ steps.look.outputs.found }}
     steps:
       - id: look
-        name: Look for the two secrets
+        name: Check for both secrets
         run: |
           if [ "$HAS_URL" != "$HAS_TOKEN" ]; then
             echo "::error::Only one of the secrets UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN is set. Set both."
@@ -39,11 +39,11 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 24
-      # Apart from the next step, so that no install script sees the secrets.
+      # This is a separate step so that install scripts can't see the secrets.
       - run: npm run setup
       - run: npm run verify -- --max-commands 25000
         env:
-          # The namespace of `doctor`. The contract draws a new one for each run.
+          # Used by `doctor`. The contract tests generate a new namespace for each run.
           HOLDFAST_NAMESPACE: verify-${{ github.run_id }}
           UPSTASH_REDIS_REST_URL: ${{ secrets.UPSTASH_REDIS_REST_URL }}
           UPSTASH_REDIS_REST_TOKEN: ${{ secrets.UPSTASH_REDIS_REST_TOKEN }}

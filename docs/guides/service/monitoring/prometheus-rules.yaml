@@ -1,4 +1,5 @@
-# Alert rules for the metrics of a Holdfast lock service: load them by `rule_files`. The dashboard shows which lock or job it is.
+# Alert rules for Holdfast lock service metrics. Load them with `rule_files`. The dashboard shows which lock or job is
+# affected.
 groups:
   - name: holdfast
     rules:
