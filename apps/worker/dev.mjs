@@ -1,4 +1,5 @@
-// Runs `wrangler dev` and, if .dev.vars points to a local database, starts one. Its data is lost on exit.
+// Runs `wrangler dev`. If .dev.vars points to a local database, also starts that database, which loses its data on
+// exit.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
@@ -14,7 +15,7 @@ const port = /^UPSTASH_REDIS_REST_URL="?http:\/\/(?:127\.0\.0\.1|localhost):(\d+
 const token = /^UPSTASH_REDIS_REST_TOKEN="?([^"\s]+)/m.exec(settings)?.[1];
 const gateway = port && token ? await startDatabase(Number(port), token) : undefined;
 
-// Ctrl-C also reaches wrangler, so wait for it to exit.
+// Ignore Ctrl-C here. wrangler receives it too, and this script stops after wrangler exits.
 process.on("SIGINT", () => {});
 const wrangler = spawn("wrangler", ["dev", ...process.argv.slice(2)], {
   stdio: "inherit",

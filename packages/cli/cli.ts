@@ -2,7 +2,7 @@
 import manifest from "../../package.json" with { type: "json" };
 import { run } from "./program.ts";
 
-// `holdfast ls | head` closes the pipe early.
+// EPIPE isn't a failure: a reader may close the pipe early, as in `holdfast ls | head`.
 process.stdout.on("error", ({ code }: NodeJS.ErrnoException) => {
   if (code !== "EPIPE") throw new Error(`cannot write the output (${code})`);
   process.exit(0);
@@ -14,7 +14,7 @@ const exitCode = await run(process.argv.slice(2), manifest.version, (signal) => 
 });
 // Exit once the output is written, without waiting for streams to close.
 process.stdout.write("", () => {
-  // On Ctrl-C, a shell breaks out of a loop only if the command died from SIGINT.
+  // Re-raise SIGINT. On Ctrl-C, a shell breaks out of a loop only if this process dies from that signal.
   if (signalled === "SIGINT" && process.platform !== "win32") process.kill(process.pid, signalled);
   process.exit(exitCode);
 });

@@ -44,7 +44,8 @@ Set one of the following in the environment or in a file (--connection):
   UPSTASH_REDIS_URL and UPSTASH_REDIS_TOKEN             Redis over REST (only if the URL starts with https://)`;
 
 /**
- * Connects and runs `work`. Then finishes background work, such as releasing a late grant, even after an error.
+ * Connects and runs `work`. Afterward, even if `work` throws, waits for background work such as releasing a lock that
+ * was granted after the wait ended.
  *
  * @param signal - Aborts only the connection attempt.
  * @throws Failure if the connection settings are missing or incomplete, or Redis is unreachable.
@@ -114,8 +115,8 @@ async function openBackend(
 }
 
 /**
- * Returns a REST database's URL and token, or a Redis server's URL. Vercel's variables and the short names have the
- * lowest precedence because they may be set for another purpose.
+ * Returns a REST database's URL and token, or a Redis server's URL. Vercel's variables and
+ * `UPSTASH_REDIS_URL`/`UPSTASH_REDIS_TOKEN` have the lowest precedence because they may be set for another purpose.
  *
  * @throws Failure if only a URL or only a token is set, or if the choice of database is ambiguous.
  */
@@ -127,7 +128,8 @@ export function namedDatabase(env: Environment): { rest?: [string, string]; redi
       `${rest.names.url} must start with https://. For a TCP (redis://) URL, use HOLDFAST_REDIS_URL.`,
     );
   if (!rest) return redis ? { redis } : {};
-  // Validate here, because `UPSTASH_REDIS_URL` and similar variables aren't checked until they're chosen for Holdfast.
+  // `environment` doesn't validate `UPSTASH_REDIS_URL` and similar variables, because they may be meant for something
+  // else. Validate them now that Holdfast is using them.
   return { rest: [checkConnection(rest.names.url, rest.url), checkConnection(rest.names.token, rest.token)] };
 }
 

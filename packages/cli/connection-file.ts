@@ -6,16 +6,18 @@ import { isDedicatedDatabaseVariable, isHoldfastVariable } from "./variable-name
 const NAME = String.raw`[\p{L}\p{M}\p{N}_.-]+`;
 const WORDS = new RegExp(NAME, "gu");
 /**
- * An assignment that follows another on its line, as a shell allows. The parser treats it as part of the first value.
+ * Matches the names of later assignments on the same line, such as `B` in `A=1 B=2`. A shell allows this, but dotenv
+ * reads `B=2` as part of the value of `A`.
  */
 const LATER_NAMES = new RegExp(String.raw`(?<=[\s;])${NAME}(?==)`, "gu");
 const ASSIGNED_NAMES = new RegExp(String.raw`^([ \t]*(?:export[ \t]+)?)(${NAME})(?=[ \t]*[=:])`, "gmu");
 
 /**
- * Reads variables from a `--connection` file. Node's built-in parser drops the line after an indented comment.
+ * Reads variables from a `--connection` file. Uses dotenv because Node's built-in parser drops the line after an
+ * indented comment.
  *
- * @throws Failure if the file is unreadable or a line with a Holdfast setting can't be parsed. Ignoring the namespace,
- * for example, would make the command acquire a different lock than other clients.
+ * @throws Failure if the file is unreadable or a line with a Holdfast setting can't be parsed. Skipping such a line
+ * isn't safe: without the namespace, for example, the command would acquire a different lock than other clients.
  */
 export function readConnectionFile(file: string): Record<string, string> {
   let text: string;
@@ -41,8 +43,8 @@ export function readConnectionFile(file: string): Record<string, string> {
 }
 
 /**
- * Parses variables with dotenv. It skips names with non-ASCII letters, which a database prefix may contain, so those
- * names are replaced with placeholders during parsing.
+ * Parses variables with dotenv. A database variable's prefix may contain non-ASCII letters, and dotenv skips such
+ * names, so they're replaced with placeholders during parsing.
  */
 function parseVariables(text: string): Record<string, string> {
   const names = new Map<string, string>();

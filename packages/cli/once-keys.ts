@@ -24,8 +24,8 @@ export interface OnceKeys {
   /** Clears a key, optionally only the attempt with this fencing token. The lock service records the reason. */
   forget(key: string, reason: string, fence: number | undefined): Promise<ForgetResult>;
   /**
-   * Whether the API key can read this lock or its `once` key. Check first, because a denied read is recorded in the
-   * audit log.
+   * Whether the API key can read this lock or its `once` key. Call this before reading, because the service records
+   * denied reads in its audit log.
    */
   mayRead(name: string): Promise<boolean>;
 }
@@ -57,7 +57,8 @@ export function keysInService(client: Client): OnceKeys {
         )
         .catch(explainMissingRoute),
     mayRead(name) {
-      // A proxy might not forward this route. In that case, let the service authorize each name.
+      // A proxy might not forward `v1/me`. In that case, assume that every name is allowed, and leave it to the service
+      // to reject reads.
       allowed ??= readAllowed().catch((error: unknown) =>
         hasCode(error, "unavailable") ? Promise.reject(error) : { prefixes: [""] },
       );

@@ -24,7 +24,7 @@ function listOpen<T>(
       try {
         return [{ descriptor, target: describe(descriptor) }];
       } catch {
-        // This descriptor was opened to read the directory.
+        // `listOpen` used this descriptor to read the directory, and it's already closed.
         return [];
       }
     });
@@ -32,13 +32,15 @@ function listOpen<T>(
 
 function onLinux(): number[] {
   const found = listOpen("/proc/self/fd", (descriptor) => readlinkSync(`/proc/self/fd/${descriptor}`));
-  // Node's first descriptor is an event queue, which gets the lowest free number, so all lower ones are inherited.
+  // The first descriptor that Node opens is an event queue. It gets the lowest free number, so every descriptor below
+  // it was inherited.
   const first = found.find(({ target }) => target.startsWith("anon_inode:"))?.descriptor ?? 0;
   return found
     .filter(({ descriptor, target }) => {
       if (descriptor < first) return true;
       if (target.startsWith("anon_inode:")) return false;
-      // Node holds both ends of its own pipes. It also opens /dev/null, which is harmless to pass on.
+      // Skip pipes that appear twice: Node holds both ends of its own pipes. Node's /dev/null descriptor passes this
+      // filter, which is harmless.
       return !target.startsWith("pipe:") || found.filter((other) => other.target === target).length === 1;
     })
     .map(({ descriptor }) => descriptor);

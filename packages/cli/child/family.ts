@@ -1,7 +1,10 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 
-/** All of the command's processes, or only its process group, which receives forwarded signals. */
+/**
+ * Which of the command's processes to include: all of them, or only those in its process group. Forwarded signals go
+ * only to the group.
+ */
 export type Scope = "all" | "group";
 
 export interface Member {
@@ -39,7 +42,7 @@ export function findFamily(
       one !== undefined && (one.marked || isKnown(one) || belongs(byPid.get(one.parent)));
     const members = running.filter(belongs);
     for (const one of members) known.set(one.pid, one.startedAt);
-    // In a terminal, the command shares our process group.
+    // The command normally leads its own process group. In a terminal it shares ours, so match either group.
     return scope === "all" ? members : members.filter(({ group }) => group === pid || group === ours);
   };
 }

@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs";
 
 /**
- * Returns the command's open file limit (`ulimit -n`) if it's lower than ours. Node raises its own limit at startup,
- * and child processes would inherit that. Our parent still has the original limit, but only Linux exposes it.
+ * Returns the open file limit (`ulimit -n`) that the command should get, if it's lower than ours. Node raises its own
+ * limit at startup, and the command would inherit the raised one. We read the original limit from our parent process,
+ * which is only possible on Linux.
  */
 export function inheritedFileLimit(): number | undefined {
   const given = readLimit(process.ppid);

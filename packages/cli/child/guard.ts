@@ -11,10 +11,11 @@ export interface Guard {
   dismiss(): void;
 }
 
-// The shell waits on a pipe that closes when this process exits, since no other process holds the write end. It then
-// terminates the target and, on Linux, every process with both marker environment variables. Each process gets a signal
-// only once, because some programs count them. If there's no target, this process died while spawning the command, so
-// the shell finds the command by its markers.
+// The shell reads the target PID from a pipe. The pipe closes when the CLI exits, since no other process holds the
+// write end. The shell then terminates the target and, on Linux, every process with the command's HOLDFAST_NAME and
+// HOLDFAST_FENCE in its environment. It avoids sending a process the same signal twice, because some programs count
+// signals. If no target arrived, the CLI died while spawning the command, so the shell finds the command by those two
+// variables.
 const SCRIPT = `
 target=
 while read -r line; do target=$line; done

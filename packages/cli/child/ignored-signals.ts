@@ -35,10 +35,11 @@ function findIgnored(): readonly NodeJS.Signals[] {
   const isInteractive = JOB_CONTROL.every(ignores);
   return SIGNALS.filter((signal) => {
     if (signal === "SIGHUP" && isNohup()) return true;
-    // Except for SIGHUP, only inherit from a shell. Programs that aren't shells ignore some signals only for
-    // themselves, such as Ctrl-C while they wait for a command.
+    // If the parent isn't a shell, SIGHUP is the only ignored signal that we copy from it. Such programs ignore some
+    // signals only for themselves, such as Ctrl-C while they wait for a command.
     if (!ignores(signal) || !(shell || signal === "SIGHUP")) return false;
-    // bash and zsh always ignore SIGQUIT themselves, so assume the user asked for it only if SIGINT is ignored too.
+    // bash and zsh always ignore SIGQUIT themselves. Assume that the user wants it ignored only if the shell also
+    // ignores SIGINT.
     if (signal === "SIGQUIT") return !isInteractive && ignores("SIGINT");
     return !(isInteractive && signal === "SIGTERM");
   });
@@ -59,7 +60,7 @@ function isNohup(): boolean {
   }
 }
 
-/** Works on Linux only. */
+/** Reads which signals the parent process ignores, and whether it's a shell. Works on Linux only. */
 function readParent() {
   try {
     const status = readFileSync(`/proc/${process.ppid}/status`, "utf8");

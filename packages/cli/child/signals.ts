@@ -21,11 +21,12 @@ export class Signalled extends Error {
 
 /** Dispatches this process's signals to the current handler. */
 export interface Signals extends Disposable {
-  /** Aborts with a {@link Signalled} at the first signal, unless there is a handler. */
+  /** Aborts with a {@link Signalled} at the first signal, unless `takeOver` has installed a handler. */
   readonly waiting: AbortSignal;
   /**
-   * Routes signals to the handler until disposed, including one that arrived too late to abort the wait. After a
-   * termination signal, no new wait starts.
+   * Routes signals to `handler` until the result is disposed. If a signal has already aborted `waiting`, the handler
+   * gets that signal immediately. If the handler got a termination signal, disposing aborts `waiting`, so no new wait
+   * starts.
    */
   takeOver(handler: (signal: NodeJS.Signals, asksToEnd: boolean) => void): Disposable;
 }

@@ -6,7 +6,7 @@ import { inheritedDescriptors } from "./descriptors.ts";
 import { findFamily, type Member, type Scope } from "./family.ts";
 
 interface ChildExit {
-  /** 128 + n after signal n. */
+  /** The command's exit code, or 128 + n if signal n killed it. */
   readonly exitCode: number;
   readonly signal: NodeJS.Signals | null;
 }
@@ -55,7 +55,8 @@ export async function startChild(command: ChildCommand, onTarget: (target: numbe
     target,
     ended,
     send(signal) {
-      // A PID can be reused once the process exits. A group ID isn't reused while the group has members.
+      // Don't signal the command's PID after it exits, because the PID may have been reused. A group ID isn't reused
+      // while the group has members, so the group needs no such check.
       if (grouped) sendTo(target, signal);
       else if (child.exitCode === null && child.signalCode === null) child.kill(signal);
     },

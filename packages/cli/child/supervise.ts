@@ -21,15 +21,15 @@ export interface Ended {
   readonly wasInterrupted: boolean;
 }
 
-/** How often to check for leftover processes. */
+/** How often to check for processes that are still running after the command exits. */
 const CHECK_MS = 50;
 const MAX_CHECKS = 20;
 const MAX_SPARE_MS = 250;
 
 /**
- * Runs the command while the lease is held. Sends SIGTERM `graceMs` before an unrenewed lease would expire, or
- * immediately if it's lost, and SIGKILL `graceMs` later. This keeps the command from outliving its lease even if the
- * server doesn't respond.
+ * Runs the command while the lease is held. Sends SIGTERM as soon as the lease is lost, or when it has only `graceMs`
+ * left because it wasn't renewed. SIGKILL follows `graceMs` after SIGTERM. This keeps the command from outliving its
+ * lease even if the server doesn't respond.
  *
  * @param lost - Describes the loss in the error message.
  * @throws Failure if the command can't start, or was stopped because `held` was lost or about to be. Also throws
@@ -58,7 +58,8 @@ export async function supervise(
     }
     const wasInterrupted = forwarding.endRequested;
     if (wasInterrupted) await endRest(child, performance.now() + graceMs, "group");
-    // Exit with the same signal. A shell loop stops on SIGINT but continues after a normal exit code.
+    // If SIGINT killed the command, make the CLI die from SIGINT too. A shell loop stops on SIGINT but continues after
+    // a normal exit code.
     if (signal === "SIGINT") throw new Signalled(signal);
     return { exitCode, wasInterrupted };
   } finally {
@@ -82,8 +83,8 @@ function forwardSignals(child: Child, signals: Signals, graceMs: number) {
   });
   return {
     get endRequested() {
-      // Count Ctrl-C only if it was recent. Interactive programs keep running after it, so a much later exit is
-      // unrelated.
+      // Treat Ctrl-C as a request to stop only if it was recent. Interactive programs keep running after Ctrl-C, so a
+      // much later exit is unrelated to it.
       return endRequested || performance.now() - keyPressedAt < graceMs;
     },
     [Symbol.dispose]: () => handling[Symbol.dispose](),
@@ -91,7 +92,7 @@ function forwardSignals(child: Child, signals: Signals, graceMs: number) {
 }
 
 function watchLoss(child: Child, held: Held, graceMs: number) {
-  // Timers and process exits are delayed on a busy machine.
+  // Stop the command slightly early, because timers and process exits are delayed on a busy machine.
   const spareMs = Math.min(graceMs / 10, MAX_SPARE_MS);
   let killAt: number | undefined;
   let timer: NodeJS.Timeout | undefined;
@@ -99,7 +100,8 @@ function watchLoss(child: Child, held: Held, graceMs: number) {
     if (killAt !== undefined) return;
     killAt = performance.now() + graceMs;
     clearTimeout(timer);
-    // Finding descendants is slow on a busy machine, so start the timer and kill the command before looking for them.
+    // `signalAll` searches for descendants, which is slow on a busy machine. So start this timer before sending
+    // SIGTERM, and when it fires, kill the command itself before searching.
     timer = setTimeout(() => {
       child.send("SIGKILL");
       signalAll(child, "SIGKILL", "all");
@@ -131,11 +133,11 @@ function watchLoss(child: Child, held: Held, graceMs: number) {
 
 /** Signals the command's processes. Returns false if there are none. */
 function signalAll(child: Child, signal: NodeJS.Signals, scope: Scope): boolean {
-  // List them first, because a shell's children are reparented when it exits.
+  // List the processes before signaling. Once a shell exits, its children are reparented and are harder to find.
   const living = child.living(scope);
   child.send(signal);
   for (const { pid, group } of living) {
-    // Send each process only one signal, since some programs count them.
+    // Skip the processes that `child.send` already reached, because some programs count the signals they get.
     if (pid !== child.target && -group !== child.target) sendTo(pid, signal);
     // Stopped processes, such as after Ctrl-Z, handle a signal only after SIGCONT.
     if (signal !== "SIGKILL") sendTo(pid, "SIGCONT");
@@ -144,8 +146,8 @@ function signalAll(child: Child, signal: NodeJS.Signals, scope: Scope): boolean 
 }
 
 /**
- * Waits for leftover processes and kills them at `killAt`. A signaled shell exits immediately, while its commands keep
- * running.
+ * Waits for the command's remaining processes to exit, and kills any still running at `killAt`. Processes can remain
+ * because a signaled shell exits immediately, while the commands it started keep running.
  */
 async function endRest(child: Child, killAt: number, scope: Scope): Promise<void> {
   while (performance.now() < killAt && child.living(scope).length > 0) await sleep(CHECK_MS);

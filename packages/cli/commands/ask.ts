@@ -9,7 +9,10 @@ export async function confirm(question: string): Promise<void> {
   if (!/^y(es)?$/i.test(answer.trim())) throw new Failure(EXIT.conflict, "canceled.");
 }
 
-/** Reads from stdin because the caller may be a bearer token, and arguments show up in shell history and `ps`. */
+/**
+ * Reads the value that identifies who sent a request. It comes from stdin because it may be a bearer token, and
+ * arguments show up in shell history and `ps`.
+ */
 export async function readCaller(): Promise<string> {
   const caller = process.stdin.isTTY ? await askUnseen() : (await text(process.stdin)).replace(/\r?\n$/, "");
   if (caller === "")
@@ -20,7 +23,8 @@ export async function readCaller(): Promise<string> {
 }
 
 async function askUnseen(): Promise<string> {
-  // Omitting `output` disables echo. Prompt only after the terminal's echo is off too.
+  // Without `output`, readline doesn't echo the input. Call `ask` before printing the prompt, so that the terminal's
+  // own echo is already off when the user starts typing.
   const answer = ask("", { terminal: true });
   process.stderr.write("Caller (full Authorization header, or your scope function's result): ");
   return answer.finally(() => process.stderr.write("\n"));

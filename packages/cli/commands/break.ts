@@ -74,7 +74,8 @@ function breakName(name: string, options: BreakOptions): Promise<void> {
     if (broken) return print(printable(`Broken: "${name}".`));
     if (fences?.length) return print("Nothing was released: that lease has already ended.");
     print(printable(`"${name}" was not held.`));
-    // This is only a hint, so a failure mustn't change the exit code.
+    // If the name is a stored `once` key, suggest --forget. Lookup errors are ignored so that this hint can't change
+    // the exit code.
     for (const { key, state, retryStatus } of await findKeys(once, name).catch(() => []))
       if (state === "remembered" || retryStatus !== undefined)
         printMessage(

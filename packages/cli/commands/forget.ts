@@ -34,7 +34,8 @@ export async function forgetRequest(requestKey: string, options: BreakOptions): 
   if (requestKey === "") throw usage("--forget-request needs the request's Idempotency-Key.");
   const keys = await possibleOnceKeys(await readCaller(), requestKey);
   await connected(options, async ({ once }) => {
-    // Failed records don't block retries. An outer wrapper leaves one when an inner wrapper handles the request.
+    // Ignore keys in the `failed` state, because they don't block retries. With nested idempotency wrappers, the outer
+    // one leaves such a key when the inner one handles the request.
     const found = (await once.inspect(keys)).filter(({ state }) => state !== "failed").map(({ key }) => key);
     const [key] = found;
     if (found.length > 1)
@@ -56,7 +57,7 @@ async function forget(
   if (!shown) return "free";
   if (shown.state === "running") return "running";
   await confirm(`${keyText(shown)}\n\nClear "${printable(key)}" so that the next call runs again?`);
-  // The key may have run again during the prompt.
+  // Clear only the attempt that was shown, because another call may have used the key during the prompt.
   return once.forget(key, reason, fence ?? shown.fence ?? undefined);
 }
 

@@ -65,7 +65,8 @@ function showRequest(once: OnceKeys, keys: readonly string[], options: InspectOp
 }
 
 async function showName({ locks, once }: Connection, name: string, options: InspectOptions): Promise<void> {
-  // An API key restricted to `once` keys can't read the regular lock with this name, so show the `once` key's lock.
+  // `name` can be a regular lock or a `once` key, which has a lock of its own. Normally we show the regular lock. If
+  // the API key can read only the `once` key's lock, we show that one.
   const ownLock = taskLock({ once: name });
   const isOnlyKey = canBeKey(name) && !(await once.mayRead(name)) && (await once.mayRead(ownLock));
   let hasWarned = false;
@@ -77,7 +78,8 @@ async function showName({ locks, once }: Connection, name: string, options: Insp
   async function read(): Promise<{ lock: Inspection; reports: ExplainedKey[] }> {
     const lock = await locks.inspect(isOnlyKey ? ownLock : name);
     const reports = await findKeys(once, name, options.result).catch((error: unknown) => {
-      // Still show the lock if the Redis user can only read locks, or if only the service's nodes respond.
+      // Still show the lock if the `once` lookup fails. That happens if the Redis user can only read locks, or if the
+      // lock service can reach only its quorum nodes.
       if (!(error instanceof HoldfastError)) throw error;
       warn(error.message);
       return [];
@@ -102,7 +104,7 @@ function nameText(lock: Inspection, reports: readonly ExplainedKey[]): string {
   return [...reports.map(keyText), ...(showsLock ? [lockText(lock)] : [])].join("\n\n");
 }
 
-/** Returns the `once` keys that a name could refer to and the API key can read. */
+/** Looks up the `once` keys that `name` could refer to, skipping any that the API key can't read. */
 export async function findKeys(once: OnceKeys, name: string, withResult = false): Promise<ExplainedKey[]> {
   const allowed: string[] = [];
   for (const key of candidateKeys(name)) if (await once.mayRead(taskLock({ once: key }))) allowed.push(key);

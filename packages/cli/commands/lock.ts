@@ -75,7 +75,7 @@ export function lockCommand(parent: Command, given: Given): void {
     )
     .addOption(time("--max-hold <duration>", "maxHoldMs", "time limit for the command"))
     .addHelpText("after", EXAMPLES);
-  // Otherwise the negated option would set the default to `true`.
+  // Wait forever by default. Without this line, defining `--no-wait` would make the default `true`.
   command.setOptionValueWithSource("wait", Number.POSITIVE_INFINITY, "default");
   addHoldOptions(command, "lock").action(async (name: string, options: LockOptions) => {
     given.end(await lock(name, options, given));
@@ -126,7 +126,7 @@ async function lock(name: string, options: LockOptions, given: Given): Promise<n
   );
 }
 
-/** Under the 10-second `docker stop` timeout, so the lock is released before we're killed. */
+/** Shorter than the 10-second `docker stop` timeout, so the lock is released before Docker kills the CLI. */
 const MAX_GRACE_MS = 8000;
 
 /**
@@ -141,7 +141,7 @@ export function chooseGraceMs({ ttlMs, graceMs }: HoldOptions): number {
   return graceMs ?? Math.min(Math.floor(ttlMs / 3), MAX_GRACE_MS);
 }
 
-/** Preserves the finished command's exit code even if the store doesn't respond. */
+/** Releases the lease without throwing, so the CLI exits with the command's code even if the store doesn't respond. */
 async function release(lease: Lease): Promise<void> {
   try {
     await lease.release();
@@ -152,10 +152,10 @@ async function release(lease: Lease): Promise<void> {
   }
 }
 
-/** The maximum allowed, since commands can be long-running. */
+/** The largest `maxHoldMs` allowed. It's the default here because commands can run for a long time. */
 const MAX_HOLD_MS = 2_147_483_647;
 
-/** Connecting could consume all of a wait shorter than this. */
+/** A wait shorter than this could be used up just by connecting to the store. */
 const SHORT_WAIT_MS = 3000;
 
 /**

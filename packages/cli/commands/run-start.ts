@@ -5,7 +5,7 @@ import { machineZone } from "../time-zone.ts";
 
 // Maps a `holdfast run` invocation to an occurrence.
 
-/** GitHub Actions often starts scheduled runs 40 minutes late. */
+/** How late a run on GitHub Actions can be before it counts as missed. Scheduled runs often start 40 minutes late. */
 const GITHUB_DELAY_MS = 3_600_000;
 
 type Flags = Pick<CronRunOptions, "occurrence" | "schedule" | "firedBy" | "timeZone" | "dialect"> & {
@@ -22,10 +22,11 @@ export function isOnGitHub(): boolean {
 }
 
 export function describeStart(flags: Flags): Start {
-  // A workflow's cron entries share its steps, so on GitHub `--schedule` can only be the entry that fired.
+  // On GitHub, treat `--schedule` as `--fired-by`. All of a workflow's cron entries run the same steps, so the flag can
+  // only mean the entry that triggered this run.
   const isFired = isOnGitHub() && flags.occurrence === undefined;
   const firedBy = flags.firedBy ?? (isFired ? flags.schedule : undefined);
-  // `github.event.schedule` is empty for manual runs.
+  // Workflows pass in `github.event.schedule`, which is empty for a manual run.
   if (firedBy === "") return { options: { occurrence: nameStartByHand() }, origin: {} };
   const expression = firedBy ?? flags.schedule;
   const timeZone = flags.timeZone ?? assumeZone(expression, flags);
@@ -57,8 +58,8 @@ function nameStartByHand(): string {
 }
 
 /**
- * Returns the machine's time zone if the schedule needs one, and prints it in a terminal or with --verbose. `holdfast
- * history` also shows it.
+ * Returns the machine's time zone if the schedule needs one. Also prints the zone if stderr is a terminal or --verbose
+ * is set. `holdfast history` shows the zone too.
  */
 function assumeZone(expression: string | undefined, { dialect, verbose }: Flags): string | undefined {
   const zone = expression === undefined ? undefined : machineZone(expression, dialect);

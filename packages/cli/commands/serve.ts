@@ -56,7 +56,7 @@ export function serveCommand(parent: Command): void {
 
 async function serve({ connection, namespace, ...options }: ServeOptions, end: AbortSignal): Promise<void> {
   const env = environment(connection);
-  // The service's own gateway is on this machine.
+  // Bypass the proxy for loopback addresses, because the service's own gateway runs on this machine.
   useProxy(env, true);
   const listening = { host: options.host, port: options.port ?? portIn(env) };
   // Legacy: without an API key, ignore `UPSTASH_REDIS_URL` and use the memory store, as builds up to 4bda6a2b did.
@@ -64,10 +64,11 @@ async function serve({ connection, namespace, ...options }: ServeOptions, end: A
   const { rest, redis } = namedDatabase(env.HOLDFAST_API_KEY ? env : { ...env, UPSTASH_REDIS_URL: "" });
   const inMemory = !rest && !redis;
   if (redis) checkRedisUrl(redis);
-  // Keeping the young generation small cuts memory use by a third, which matters in small containers.
+  // Keeping V8's young generation heap small cuts memory use by a third, which matters in small containers.
   setFlagsFromString("--semi-space-growth-factor=1");
   setFlagsFromString("--optimize-for-size");
-  // `fetch` parses HTTP in WebAssembly. Optimizing that parser would take another 20 MB during the first requests.
+  // Stop V8 from optimizing the WebAssembly HTTP parser that `fetch` uses. Optimizing it would take another 20 MB
+  // during the first requests.
   setFlagsFromString("--no-wasm-tier-up --no-wasm-dynamic-tiering");
   // Loaded lazily because no other command needs the service or its dependencies.
   const { LOOPBACK_ORIGINS, openDatabase, SITE, startServer } = await import("../serve/index.ts");

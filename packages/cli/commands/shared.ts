@@ -12,7 +12,7 @@ export interface Given {
   end(exitCode: number): void;
 }
 
-/** `--connection` can't be named `--env-file`, because Node would intercept it. */
+/** Adds `--connection` and `--namespace`. The first can't be named `--env-file`, because Node would intercept it. */
 export function addConnectionOptions(command: Command): Command {
   return command
     .option("--connection <file>", "also read connection settings from a file of NAME=value lines")

@@ -64,7 +64,7 @@ export async function readInfo(
   );
 }
 
-/** Disables reconnection, the client's own commands, and queuing. */
+/** ioredis options that disable reconnection, queuing, and the commands that ioredis sends on its own. */
 const ONCE = {
   connectionName: "holdfast-doctor",
   lazyConnect: true,

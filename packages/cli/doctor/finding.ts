@@ -36,12 +36,17 @@ export function problem(severity: Severity, found: string, cure: string, data?: 
   return { status: "problem", severity, found, cure, ...(data && { data }) };
 }
 
-/** Whether the plan's quota or budget is exhausted. Upstash may use the same HTTP status as for an invalid token. */
+/**
+ * Whether the error says that the plan's quota or budget is exhausted. The HTTP status isn't enough to tell, because
+ * Upstash may use the same one for an invalid token.
+ */
 function isUsedUp(error: string): boolean {
   return findRefusalReason(error.replace(/^HTTP \d+: /, "")) === "quota";
 }
 
-/** Error wording varies between servers, including inside scripts. */
+/**
+ * Classifies a server error. It matches several wordings, because they vary between servers, including inside scripts.
+ */
 export function classifyRefusal(error: string): "not-allowed" | "not-supported" | "unknown" {
   if (isUsedUp(error)) return "unknown";
   if (/NOPERM|NOAUTH|WRONGPASS|Unauthorized|^HTTP 40[13]|ACL failure|user executing the script/i.test(error))
@@ -51,7 +56,7 @@ export function classifyRefusal(error: string): "not-allowed" | "not-supported" 
   return "unknown";
 }
 
-/** Creates a finding for a server error. It includes the server's message and always appends `effect`. */
+/** Creates a finding that quotes a server error. `effect` describes the impact and is always appended to the advice. */
 export function refused(
   namespace: string,
   severity: Severity,
@@ -86,7 +91,7 @@ function missingRight(error: string, namespace: string): string | undefined {
 /** A check's environment. Keys that a check writes are deleted afterward, and have a TTL in case deletion fails. */
 export interface Context {
   readonly database: Database;
-  /** The lock namespace, which may be the only one the user can access. */
+  /** The lock namespace. The Redis user may have no access to keys outside it. */
   readonly namespace: string;
   /** Aborts when the check times out or the user interrupts the command. */
   readonly signal: AbortSignal;

@@ -14,7 +14,8 @@ export function redactor(url: string, ...secrets: readonly string[]): (text: str
     .sort((a, b) => b.length - a.length);
   return (text) => {
     let clean = text;
-    // Redact short secrets only as whole words, because gaps inside other words would reveal them.
+    // Redact short secrets only as whole words. If part of an ordinary word were replaced, a reader could guess the
+    // missing letters, and so the secret.
     for (const secret of known)
       clean = secret.length < 8 ? clean.replaceAll(wholeWord(secret), "…") : clean.replaceAll(secret, "…");
     return clean

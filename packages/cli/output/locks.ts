@@ -83,7 +83,10 @@ export function lockText(lock: Inspection): string {
   return parts.join("\n\n");
 }
 
-/** Waiters marked `gone` stay queued until their turn. */
+/**
+ * Formats the waiter count. Waiters that disconnected or timed out (`gone`) stay queued until their turn, so they're
+ * counted separately.
+ */
 function queue({ waiting, waiters }: Inspection): string {
   const gone = waiters.filter((waiter) => waiter.gone).length;
   return gone === 0 ? String(waiting) : `${waiting - gone} (+${gone} gone)`;

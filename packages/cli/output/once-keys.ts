@@ -15,7 +15,8 @@ export function keyJson({
   const [startedAt, endedAt, keptUntil] = [times.startedAt, times.endedAt, times.keptUntil].map((ms) =>
     ms === null ? null : moment(ms),
   );
-  // Report an interrupted request as `remembered` too, because scripts take that state to mean "won't run again".
+  // `retryStatus` is set for a request that won't run again, even an interrupted one. Report it as `remembered`,
+  // because users' scripts take that state to mean "won't run again".
   return {
     key,
     state: retryStatus === undefined ? state : "remembered",

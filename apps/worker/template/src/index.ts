@@ -2,7 +2,10 @@ import { pages } from "holdfast/dashboard";
 import { lockService, optionsFromVariables, Problem, type ServiceVariables } from "holdfast/hono";
 import { type ExecutionContext, Hono } from "hono";
 
-/** Variables from wrangler.jsonc, `wrangler secret put`, and `.dev.vars`. The first response lists missing ones. */
+/**
+ * Variables from wrangler.jsonc, `wrangler secret put`, and `.dev.vars`. If any are missing, the Worker's first
+ * response lists them.
+ */
 export interface Bindings extends ServiceVariables {
   /** The dashboard's static files. */
   readonly ASSETS: { fetch(request: Request): Promise<Response> };
@@ -25,7 +28,10 @@ app.notFound(() => new Problem("not-found", "GET /openapi.json lists all routes.
 
 export default {
   fetch: app.fetch,
-  /** Requests check alerts in the background. A cron trigger also checks them when there's no traffic. */
+  /**
+   * The service checks alerts in the background as it handles requests. A cron trigger sends this request so that
+   * alerts are also checked when there's no traffic.
+   */
   async scheduled(_event: unknown, env: Bindings, context: ExecutionContext): Promise<void> {
     await app.request("/healthz", undefined, env, context);
   },

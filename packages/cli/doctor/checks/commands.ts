@@ -12,8 +12,8 @@ import {
 } from "../finding.ts";
 
 /**
- * Calls each command that the lock scripts use, the same way they do. Writes nothing if it can neither delete keys nor
- * set a TTL. Returns the command name and error for each failure.
+ * Calls each command that the lock scripts use, the same way they do. Skips the hash and sorted set commands if DEL and
+ * PEXPIRE both fail, because those keys could never be removed. Returns the command name and error for each failure.
  */
 const SCRIPT = `
 local text, hash, set = KEYS[1], KEYS[2], KEYS[3]
@@ -99,7 +99,10 @@ const RIGHTS =
 /** A digest that matches no script. */
 const NOBODYS = "0".repeat(40);
 
-/** Every lock change is one script, sent by digest, or as source if the server hasn't cached it. */
+/**
+ * Checks that the server runs Lua scripts. Every lock change is one script, sent by digest, or as source if the server
+ * hasn't cached it.
+ */
 export const scripts: Check = {
   id: "scripts",
   async run(context) {
@@ -124,7 +127,10 @@ export const scripts: Check = {
 /** The SHA-1 of "abc" (FIPS 180, appendix A). */
 const DIGEST_OF_ABC = "a9993e364706816aba3e25717850c26c9cd0d89d";
 
-/** Scripts hash secret holder IDs and update values. Custom Lua implementations may lack `redis.sha1hex`. */
+/**
+ * Checks for `redis.sha1hex`, which custom Lua implementations may lack. Scripts use it to hash secret holder IDs and
+ * the values in updates.
+ */
 export const hashing: Check = {
   id: "sha1hex",
   optional: true,

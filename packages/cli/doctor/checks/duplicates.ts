@@ -59,8 +59,9 @@ function checkDuplicate(id: string, feature: string, deliver: Deliver): Check {
 }
 
 /**
- * Returns a store that prefixes every key within the namespace. Jobs register in a shared job list, and cleanup deletes
- * every key used, so without the prefix it would delete the application's job list.
+ * Returns a store that moves every key under a prefix of its own, inside the namespace. Running a job writes to the
+ * namespace's shared job list, and `doctor` later deletes every key it used. Without the prefix, that would delete the
+ * application's job list.
  */
 async function newSeparateStore({ namespace, name, newStore }: Context): Promise<Store> {
   const store = await newStore();

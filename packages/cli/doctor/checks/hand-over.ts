@@ -4,7 +4,7 @@ import { KEY_LOCKING, type Reply, type Script, type Store } from "@holdfast/sdk/
 import { type Check, type Context, success } from "../finding.ts";
 
 const ROUNDS = 3;
-/** Time budget for the rounds. A distant database may only get one. */
+/** No new round starts after this much time, so a distant database may be measured only once. */
 const ENOUGH_MS = 2000;
 
 /** Measures acquiring a free lock and a contended one. */

@@ -5,7 +5,7 @@ interface Payload {
   readonly what: string;
   /** The DUMP payload, escaped for a Lua string literal. */
   readonly dump: string;
-  /** How to read the payload's placeholder, and the expected reply. */
+  /** The command that reads the placeholder entry from the restored key, and the expected reply. */
   readonly read: readonly [command: string, placeholder: string, reply: string];
 }
 
@@ -31,8 +31,9 @@ export const PAYLOADS: readonly Payload[] = [
 ];
 
 /**
- * Builds a script that restores a dump and verifies it by reading the placeholder, because the documented ACL doesn't
- * allow TYPE. The script returns 1 on success, 0 if the restored key is incorrect, or an error message.
+ * Builds a script that restores a dump and reads its placeholder entry to verify the key. It can't check the key with
+ * TYPE, which the documented ACL doesn't allow. The script returns 1 on success, 0 if the restored key is incorrect, or
+ * an error message.
  */
 const restoreAndRead = (dump: string) => `
 local made = redis.pcall('RESTORE', KEYS[1], '10000', '${dump}')
@@ -44,8 +45,8 @@ return found == ARGV[3] and 1 or 0
 
 /**
  * Checks RESTORE, the only command that creates a hash or sorted set atomically with its TTL. That matters because a
- * server may stop a script between commands. Scripts can work without RESTORE, but if it succeeds, they assume the key
- * is correct.
+ * server may stop a script between commands. Scripts can work without RESTORE. A faulty RESTORE is worse, because
+ * scripts assume that the key is correct whenever the command succeeds.
  */
 export const lifetimes: Check = {
   id: "lifetimes",

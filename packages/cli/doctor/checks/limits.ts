@@ -11,7 +11,7 @@ import {
   success,
 } from "../finding.ts";
 
-/** The second size exceeds the largest lock request (100 renewals or locks). */
+/** Request sizes to try, in bytes. The second exceeds the largest lock request (100 renewals or locks). */
 const SIZES = [64_000, 1_000_000];
 const UPLOAD_MS = 4000;
 const TOO_LARGE = /\bsize\b|too (?:large|big|long)|HTTP 413/i;
@@ -60,18 +60,18 @@ function inWords(bytes: number): string {
 const BUSY = "local n = 0 for i = 1, tonumber(ARGV[1]) do n = n + 1 end return n";
 /** The longest script to try. Some hosts stop scripts after 250 ms. */
 const MAX_SCRIPT_MS = 350;
-/** Takes at most a few milliseconds on any server. */
+/** Loop iterations in the first script. This many take at most a few milliseconds on any server. */
 const FIRST_COUNT = 100_000;
 /** Time budget for all scripts combined. */
 const TOTAL_MS = 4000;
 const IDLE_SAMPLES = 8;
-/** Shorter durations may just be a slow round trip. */
+/** The shortest script time to trust. Anything shorter may just be a slow round trip. */
 const MEASURABLE_MS = 30;
-/** Beyond this duration, scripts grow in smaller steps. */
+/** Once a script runs this long, the iteration count grows in smaller steps. */
 const SMALL_STEPS_MS = 60;
 /** The check is skipped if other clients send more commands per second than this. */
 const BUSY_SERVER = 100;
-/** Lock scripts take about one millisecond. */
+/** A script time limit this high is enough, because lock scripts take about one millisecond. */
 const ENOUGH_MS = 100;
 
 /**
@@ -107,7 +107,8 @@ async function findLimit(context: Context): Promise<Finding> {
   let idleMs = Number.POSITIVE_INFINITY;
   for (let i = 0; i < IDLE_SAMPLES; i++) idleMs = Math.min(idleMs, (await count(1)).ms);
 
-  // Scripts can't time themselves, so increase the iteration count gradually.
+  // A script can't read elapsed time to stop itself, so raise the iteration count gradually and time each script from
+  // here.
   let perMs = 0;
   let ranMs = 0;
   let most = 0;

@@ -1,7 +1,9 @@
 import { type Answer, evaluate, readInfo } from "../database.ts";
 import { type Check, type Context, type Finding, problem, refused, success } from "../finding.ts";
 
-/** More replicas than any server has, so WAIT waits for all of them until it times out. */
+/**
+ * The replica count to pass to WAIT. No server has this many, so WAIT gives every replica until the timeout to respond.
+ */
 const ALL = "100";
 const WAIT_MS = 300;
 const CONNECTIONS_ASKED = 6;

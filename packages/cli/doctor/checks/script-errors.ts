@@ -9,9 +9,9 @@ return type(reply)
 `;
 
 /**
- * Checks that `redis.pcall` returns errors as error tables. For a command with only one success reply, scripts just
- * check for that reply. But GET and transaction commands can succeed with any string or nil, so an error returned as a
- * string or nil would look like a value or a missing key.
+ * Checks that `redis.pcall` returns errors as error tables. This doesn't matter for a command with only one success
+ * reply, because scripts check for that exact reply. But GET and transaction commands can succeed with any string or
+ * nil, so an error returned as a string or nil would look like a value or a missing key.
  */
 export const scriptErrors: Check = {
   id: "script-errors",

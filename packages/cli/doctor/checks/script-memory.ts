@@ -9,8 +9,9 @@ return #kept
 `;
 
 /**
- * Memory needed if the interpreter frees nothing during a script. The entries cover a free lock (with a 10x margin),
- * `acquireAll` with 100 locks, and a 1,000-write transaction. `cure` applies if the server allows less.
+ * Script memory needed if the interpreter frees nothing during a script. In order, the entries are for acquiring a free
+ * lock (with a 10x margin), `acquireAll` with 100 locks, and a 1,000-write transaction. `cure` is the advice to show if
+ * the server allows less.
  */
 const NEEDS = [
   { kB: 100, severity: "error", cure: "Any lock may fail. Raise the server's script memory limit." },

@@ -3,7 +3,10 @@ import { type Answer, NoAnswer, readInfo } from "../database.ts";
 import { type Check, classifyRefusal, type Finding, problem, refused, success } from "../finding.ts";
 
 const SAMPLES = 4;
-/** Within a region, a round trip takes a few milliseconds, and more on a busy machine. */
+/**
+ * A longer round trip suggests that the database is in another region. Within a region, it takes a few milliseconds,
+ * and more on a busy machine.
+ */
 const NEAR_MS = 50;
 
 /** Checks that the server responds, and reports its version and round-trip time. */
@@ -58,7 +61,7 @@ const CLOCK_SAMPLES = 3;
 /** Matches the default `skewMs` for jobs. With more skew, a job may get the wrong occurrence. */
 const MAX_SKEW_MS = 5000;
 
-/** Leases use the server's clock. Jobs also use the local clock. */
+/** Checks the skew between the local and server clocks. Leases use only the server's clock, but jobs use both. */
 export const clock: Check = {
   id: "clock",
   optional: true,
@@ -96,7 +99,9 @@ export const clock: Check = {
   },
 };
 
-/** Locks have a TTL, so a server low on memory may evict one and grant it twice. */
+/**
+ * Checks the eviction policy. Lock keys have a TTL, so a server low on memory may evict one and grant the lock twice.
+ */
 export const eviction: Check = {
   id: "eviction",
   optional: true,
