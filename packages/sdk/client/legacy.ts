@@ -13,7 +13,10 @@ export function extendAtAnyService<Row extends { readonly minFence?: number }>(
   });
 }
 
-/** Lists a page of locks, retrying without details if necessary. The locks are then inspected individually. */
+/**
+ * Lists a page of locks with their details. If an older service rejects `details`, retries without it, and the locks
+ * are then inspected individually.
+ */
 export function listAtAnyService<Page>(path: string, get: (path: string) => Promise<Page>): Promise<Page> {
   return get(`${path}&details=true`).catch((error) => {
     if (hasCode(error, "invalid-argument")) return get(path);

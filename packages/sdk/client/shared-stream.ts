@@ -29,12 +29,13 @@ export class SharedStream {
     const onEvent: OnEvent = (type, data) => {
       if (type === "wake-up") heard(data);
       if (type !== "open") return;
-      // A wake-up may have been missed while reconnecting.
+      // The stream reconnected and may have missed a wake-up, so tell the waiters to poll.
       if (wasOpen) heard("ask");
       wasOpen = true;
       ready();
     };
-    // Latches use their own channels, as do the waiters in each Worker request.
+    // The shared stream carries only one `wake:` channel, so open a separate stream for any other channel. Latches have
+    // their own channels, and so do the waiters in each Worker request.
     if (this.#waiters || !channel.startsWith("wake:"))
       return this.#read({ path: "v1/wake-ups", body: { channel } }, onEvent, signal);
     return this.#use(signal, (onEnd) => {
@@ -94,7 +95,8 @@ export class SharedStream {
     await this.#read({ path: names ? "v1/watch" : "v1/wake-ups", body: { names, channel } }, onEvent, signal);
     if (signal.aborted) return;
     this.#watchers?.onEnd();
-    // The service may reject the watch but still offer wake-ups.
+    // If the watch stream never opened, reconnect for wake-ups only. The service may offer them even though it rejected
+    // the watch.
     if (names && !wasOpen && this.#waiters) this.#replace();
     else this.#waiters?.onEnd();
   }

@@ -30,7 +30,8 @@ export function streamsOver(
       timer = backgroundTimer(clock, stop, SILENCE_MS);
     };
     const read = async () => {
-      // A buffering proxy forwards nothing, so time out early and let the caller poll.
+      // Behind a buffering proxy, no data ever arrives. Wait only `timeoutMs` for the first bytes, so the caller can
+      // fall back to polling early.
       timer = backgroundTimer(clock, stop, timeoutMs);
       const { ok, body } = await transport.open(call, ended.signal);
       if (ok && body) await readEvents(body, onEvent, onBytes, ended.signal);

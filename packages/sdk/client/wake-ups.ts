@@ -15,7 +15,10 @@ export function subscribeOver(
   );
 }
 
-/** Returns the message, or "ask" (poll again) if it grants a lease to an attempt the page already released. */
+/**
+ * Passes a wake-up message through, unless it grants a lease to an attempt that the page already released. In that
+ * case, returns the "ask" message, which means poll again.
+ */
 function unlessReleased(attempts: Attempts, message: string): string {
   const [type, nonce = "", fence] = message.split(" ");
   return type !== "granted" || attempts.grantedByWakeUp(nonce, Number(fence)) ? message : "ask";

@@ -8,7 +8,7 @@ import type { Absence } from "./page/absence.ts";
 type FromWorker =
   /** The worker holds this Web Lock for as long as it runs. */
   | { readonly watch: string }
-  /** An attempt has, or may soon have, a lease or queue entry. Without `open`, it has neither. */
+  /** If `open` is set, the attempt has (or may soon have) a lease or queue entry. Otherwise, it has neither. */
   | { readonly key: string; readonly open: Open | undefined }
   /** The client was closed and has released everything. */
   | { readonly end: true };
@@ -33,8 +33,8 @@ interface Reporter {
 }
 
 /**
- * Reports attempts to the page before each request. Worker termination fires no event, but always releases the Web
- * Lock.
+ * Runs in the worker and reports its attempts to the page before each request. Also holds a Web Lock so the page can
+ * detect termination, which fires no event but always releases that lock.
  */
 export function reportTo(port: MessagePort, clock: Clock, absence: Absence, onLost: () => void): Reporter {
   checkWebLocks("releasePort");
@@ -100,10 +100,14 @@ export function watchWorker(client: Client): MessagePort {
     post({ lost: true, isLeft });
     // Listen for `pageshow` directly, because the page's client may close before the page is restored.
     if (isLeft) addEventListener("pageshow", onShow, { once: true });
-    // A worker frozen with its page may resume, so it must invalidate and release its own leases.
+    // Return the attempts for the page to release. If the page is only being frozen, return none: the worker may resume
+    // with it, so the worker must invalidate and release its own leases.
     return persisted ? [] : [...open.values()];
   };
-  /** Keeps entries until they're released, because the page itself may unload meanwhile. */
+  /**
+   * Removes entries from `open` only after the release request finishes. If the page unloads in the meantime, it still
+   * needs them to release the locks.
+   */
   const releaseAll = async () => {
     const entries = [...open];
     await internals.send(entries.map(([, one]) => one)).catch(() => {});
@@ -124,7 +128,7 @@ export function watchWorker(client: Client): MessagePort {
     if (!("key" in data)) return;
     if (data.open) open.set(data.key, data.open);
     else open.delete(data.key);
-    // This message arrived after the worker terminated.
+    // A report can arrive after the worker has terminated, so release that attempt too.
     if (ended && data.open) void releaseAll();
   };
   internals.workers.add(worker);

@@ -20,7 +20,7 @@ export function checkDelay(name: string, value: unknown): number {
   return checkMs(name, typeof value === "number" ? Math.round(value) : value, 0, MAX_TIMER_MS);
 }
 
-/** How long the original library would retry, which becomes the time spent in the queue. */
+/** Returns how long the original library would keep retrying. Holdfast waits in the queue for that long instead. */
 export function retriesMs(retries: number, delayMs: number): number {
   if (retries === Number.POSITIVE_INFINITY) return retries;
   return Math.min(Math.round(retries * delayMs), MAX_TIMER_MS);

@@ -2,12 +2,16 @@ import { backgroundTimer, raceTimeout, systemClock } from "../../core/clock.ts";
 import { HoldfastError, invalid } from "../../core/errors.ts";
 import type { RunOptions } from "../../core/store/store.ts";
 
-/** After this long, a page the user left is frozen or gone. If its timers still fire, it's in use. */
+/**
+ * This long after `pagehide`, a page that the user left is frozen or gone. So if a timer with this delay fires, the
+ * page is still in use.
+ */
 const LEAVING_MS = 3000;
 
 /**
- * The period after `pagehide` when no locks are requested. The page keeps running briefly, and nothing would release a
- * lease or queue entry it got then. The period ends automatically because `pageshow` may never fire.
+ * A period after `pagehide` during which the client doesn't request locks. The page keeps running briefly, and nothing
+ * would release a lease or queue entry that it got in that time. A timer also ends the period, because `pageshow` may
+ * never fire.
  *
  * Uses native timers, which stop while the page is frozen.
  */
@@ -37,12 +41,14 @@ export class Absence {
   /**
    * Waits for the absence to end, within the request's time limits.
    *
-   * @param waits - Whether the call waits for its lock. If not, only the single request's limit applies.
+   * @param waits - Whether the caller is willing to wait for the lock. If so, both `patienceMs` and `budgetMs` limit
+   * this wait. Otherwise, only `budgetMs` does.
    * @throws HoldfastError `unavailable` on timeout, `invalid-argument` in a removed frame, or the signal's abort
    * reason.
    */
   async wait(options: RunOptions, waits: boolean): Promise<void> {
-    // Another page can still call a removed frame's client, but its timers never fire.
+    // Another page can still call the client of a removed frame. That frame's timers never fire, so throw instead of
+    // waiting forever.
     if (globalThis.document?.defaultView === null)
       throw invalid("this client's frame was removed. Create a client in the calling page.");
     const { signal, budgetMs = Number.POSITIVE_INFINITY, patienceMs = budgetMs } = options;

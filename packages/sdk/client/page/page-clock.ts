@@ -1,7 +1,7 @@
 import { type Clock, systemClock } from "../../core/clock.ts";
 import { pageWorker } from "./page-worker.ts";
 
-/** A report older than this was delayed by a blocked page. */
+/** If a worker's report takes at least this long to arrive, assume that the page was blocked. */
 const HELD_UP_MS = 250;
 
 /** Uses the page worker's timers when available, and the page's own otherwise. */
@@ -19,8 +19,9 @@ function ownTimer(fn: () => void, ms: number): () => void {
 }
 
 /**
- * A delayed timer is requeued once behind the worker's pending reports. That way, after a dialog, the page sees the
- * worker's renewals before checking whether a lease has expired.
+ * Runs a timer in the worker. If the page was blocked when the timer fired, the timer is requeued once, behind the
+ * worker's pending reports. That way, after a dialog, the page sees the worker's renewals before checking whether a
+ * lease has expired.
  */
 function workerTimer(fn: () => void, ms: number): () => void {
   const fire = () => {

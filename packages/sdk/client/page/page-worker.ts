@@ -14,7 +14,10 @@ export interface Order {
 export interface Report {
   /** Wall-clock time. */
   readonly postedAt: number;
-  /** For requests, the delay between the order and sending. `body` is the JSON response. */
+  /**
+   * How long after receiving the order the worker sent the request. Like `body` (the JSON response), it's only set for
+   * orders with `repeat`.
+   */
   readonly sentAfterMs?: number;
   readonly body?: Record<string, unknown>;
 }

@@ -10,7 +10,7 @@ import { pageWorker } from "./page-worker.ts";
 const BEAT_MS = 1000;
 /** The worker renews only after the page has been silent for this long. */
 const SILENT_MS = 2000;
-/** A page blocked for longer may be permanently hung and must not keep its locks. */
+/** The worker stops renewing after this long, because a page that's still blocked may be permanently hung. */
 const MAX_STAND_IN_MS = 600_000;
 const TRIES_PER_LEASE = 6;
 
@@ -48,7 +48,10 @@ export function createStandIn(transport: Transport): StandIn {
   };
 }
 
-/** Schedules the renewals needed if heartbeats stop now. Returns a cancel function. */
+/**
+ * Tells the worker how to renew the lease if the page stops sending heartbeats. Returns a cancel function, which the
+ * next heartbeat calls.
+ */
 function orderRenewals(transport: Transport, lease: LeaseState): () => void {
   const { names, claim, ttlMs } = lease.terms;
   const rows = names.map((name) => ({ name, owner: claim.owner, attemptId: claim.attempt, ttlMs }));
@@ -73,10 +76,14 @@ function orderRenewals(transport: Transport, lease: LeaseState): () => void {
   });
 }
 
-/** Marks a lease that expired during suspension as lost before the page's own listeners run. */
+/**
+ * When the page wakes from a freeze or system sleep, marks the lease as lost if it has expired. This happens before the
+ * page's own event listeners run.
+ */
 function checkOnWaking(lease: LeaseState): void {
   const check = ({ type }: Event) => {
-    // Leaving the tab dismisses a dialog, and the worker's reports may still be pending.
+    // Skip the check when the user leaves the tab. Leaving dismisses any open dialog, and the page may not have
+    // received the renewals that the worker made during that dialog yet.
     const isLeaving = type === "visibilitychange" && document.visibilityState === "hidden";
     if (!isLeaving) lease.expireIfDue();
   };

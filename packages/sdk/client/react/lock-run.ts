@@ -26,7 +26,7 @@ export interface LockRequest {
   onIdle(lease: Lease): unknown;
 }
 
-/** One wait for a lock and the resulting lease. Once acquired, the lease alone determines the state. */
+/** One wait for a lock, plus the resulting lease. After the lock is acquired, only the lease determines `state`. */
 export class LockRun {
   readonly #request: LockRequest;
   readonly #onChange: () => void;
@@ -71,7 +71,10 @@ export class LockRun {
     await Promise.all([release(this.#lease), this.#waited]);
   }
 
-  /** Concurrent calls (from a double-click, say) share one request, because a second would revoke the first lease. */
+  /**
+   * Takes over the lock. Concurrent calls (from a double-click, say) share one request, because a second request would
+   * revoke the lease that the first one acquired.
+   */
   takeOver(): Promise<void> {
     this.#takingOver ??= this.#steal().finally(() => {
       this.#takingOver = undefined;
@@ -90,7 +93,8 @@ export class LockRun {
     const isSeenHolding = holders.some((holder) => this.isOwn(holder));
     const seemsEnded = successor || (this.#wasSeenHolding && !isSeenHolding);
     this.#wasSeenHolding = isSeenHolding;
-    // Extend now, or the lease wouldn't detect the loss until its next renewal.
+    // The watch suggests that the lease is lost, so extend it now to find out. Otherwise, the loss would go unnoticed
+    // until the next renewal.
     if (seemsEnded && state.status === "held") state.lease.extend().catch(() => {});
     if (successor?.tookOver && state.status === "lost" && state.reason === "taken" && !state.takenBy)
       this.#show({ ...state, takenBy: successor });
@@ -106,7 +110,8 @@ export class LockRun {
       this.#hash = place?.hash;
       show(place ? { status: "waiting", position: place.position, freeInMs: place.freeInMs } : WAITING);
     };
-    // React's StrictMode runs each effect twice in one task. Send nothing for the first run.
+    // React's StrictMode runs each effect, cleans it up, and runs it again, all in one task. Yield first, so that the
+    // discarded effect is aborted before it sends a request.
     await null;
     if (signal.aborted) return;
     try {
@@ -119,8 +124,8 @@ export class LockRun {
   }
 
   /**
-   * Takes over the lock. The run stays in the queue meanwhile, because the service may deny the takeover. Aborts when
-   * the run ends, because a later retry would evict the holder for nothing.
+   * Takes over the lock without leaving the queue, because the service may deny the takeover. The request is aborted
+   * when this `LockRun` ends, because retrying it after that would evict the holder for nothing.
    */
   async #steal(): Promise<void> {
     const { locks, name, options } = this.#request;
@@ -133,7 +138,7 @@ export class LockRun {
   }
 
   #hold(lease: Lease): void {
-    // The queued wait may also have succeeded during a takeover. The newer lease then supersedes the older one.
+    // A takeover and the wait in the queue can both produce a lease. Keep the newer lease and release the older one.
     const before = this.#lease;
     if (this.#running.signal.aborted || (before && before.fence > lease.fence)) return void release(lease);
     this.#lease = lease;
@@ -152,12 +157,15 @@ export class LockRun {
       this.#stopIdling();
       if (!(reason instanceof LockLostError)) return this.#show(IDLE);
       this.#show({ status: "lost", reason: reason.reason });
-      // The lease may last a little longer on the server.
+      // Release even a lost lease, because it may last a little longer on the server.
       void release(lease);
     });
   }
 
-  /** A waiter in a visible tab is never idle. A forgotten hidden tab leaves the queue without acquiring the lock. */
+  /**
+   * Releases the lease or leaves the queue after `idleMs` of inactivity. A waiter only counts as idle while its tab is
+   * hidden, so a forgotten tab leaves the queue without acquiring the lock.
+   */
   #letGoWhenIdle(): void {
     const { idleMs, onIdle } = this.#request;
     this.#stopIdling();
@@ -176,13 +184,13 @@ export class LockRun {
   }
 }
 
-/** Calls `listener` when the lease ends. Its signal is only a fallback, because it doesn't abort on release. */
+/** Calls `listener` when the lease ends. `lease.signal` is only a fallback, because it doesn't abort on release. */
 function onEnd(lease: Lease, listener: () => void): void {
   if (isHeldLease(lease)) lease.leaseState.onEnd(listener);
   else lease.signal.addEventListener("abort", listener, { once: true });
 }
 
-/** A failed release continues in the background, or the lease expires. */
+/** Releases the lease, ignoring errors. If the release fails, it continues in the background or the lease expires. */
 async function release(lease: Lease | undefined): Promise<void> {
   await lease?.release().catch(() => {});
 }

@@ -24,7 +24,7 @@ export class LockStore {
   readonly #initial: LockState & LockOthers;
   #snapshot: LockState & LockOthers;
   #run: LockRun | undefined;
-  /** The watch may still show this run briefly after it ends. */
+  /** The watch may still list an ended run briefly. Remember that run so it isn't shown as another holder or waiter. */
   #previousRun: LockRun | undefined;
   #notify: (() => void) | undefined;
 
@@ -46,7 +46,7 @@ export class LockStore {
       this.#notify = undefined;
       unwatch?.();
       void run?.end();
-      // Reset, or a hidden <Activity> would show its stale output when revealed.
+      // Reset the snapshot. Otherwise, a component in a hidden <Activity> would show stale lock state when revealed.
       this.#snapshot = this.#initial;
       notify();
     };
@@ -86,7 +86,8 @@ export class LockStore {
     try {
       checkWatchedNames([name]);
     } catch {
-      // The run reports the same error. An invalid name must not break other components' watches.
+      // Don't watch an invalid name, because it would break other components' watches. `LockRun` reports the same error
+      // when it tries to acquire the lock.
       return undefined;
     }
     return watcherOf(locks).add([name], () => this.#update());
@@ -96,7 +97,8 @@ export class LockStore {
     const { status } = this.#run?.state ?? {};
     const hasNewStatus = status !== this.#snapshot.status;
     if (hasNewStatus && this.#request) watcherOf(this.#request.locks).refresh();
-    // Apply the watched state only after a loss, because its view of the queue may be older than the run's.
+    // After a loss, pass the watched state to the run so it can see who took over. Don't do that for other changes,
+    // because the watch's queue position may be older than the run's.
     if (status === "lost") this.#update();
     else this.#publish();
   }

@@ -81,7 +81,7 @@ function withDefaults({ ttlMs = TTL_MS, renew = true, waitMs, ...others }: UseLo
     ...others,
     ttlMs,
     renew: renew === true ? { maxHoldMs: MAX_WAIT_MS } : renew,
-    // `Infinity` is the default, and JSON cannot represent it.
+    // The options are serialized as JSON, which can't represent `Infinity`. Omit that value, since it's the default.
     ...(waitMs !== undefined && waitMs !== Number.POSITIVE_INFINITY && { waitMs }),
   };
 }

@@ -24,11 +24,12 @@ export async function waitForLock(
 ): Promise<Lease> {
   const { waitMs = Number.POSITIVE_INFINITY, signal } = options;
   const deadline = { from: instant(clock), ms: waitMs };
-  // Replaced by any error that ends an attempt, since that's more specific (a disallowed origin, for example).
+  // The error to report while offline. It starts out generic and is replaced when an attempt fails, because that error
+  // is more specific (a disallowed origin, for example).
   let reason = new HoldfastError("unavailable", "the lock service is unresponsive.");
   const onUnanswered = () => onOffline(reason);
   for (let failures = 0; ; failures++) {
-    // `randomUUID` exists in secure contexts only.
+    // Avoid `randomUUID`, which only exists in secure contexts.
     const attemptId = clock.randomBytes(20).join("-");
     const unwatch = clientInternals.get(locks)?.watchAttempt(attemptId, { onPlace, onUnanswered });
     const pauseMs = Math.min(MIN_PAUSE_MS * 2 ** failures, MAX_PAUSE_MS);

@@ -16,7 +16,7 @@ export function watchRenewals(locks: Locks, lease: Lease, onOutcome: (error?: Ho
       successes++;
       onOutcome();
     } catch (error) {
-      // A hung request can fail after a later one has renewed the lease.
+      // Ignore the failure if another renewal succeeded while this request was pending.
       if (successes === successesBefore) onOutcome(asError(error));
     }
   }

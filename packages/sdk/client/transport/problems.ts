@@ -6,14 +6,17 @@ import type { ProblemBody } from "./bodies.ts";
 /** An error response body (RFC 9457), possibly incomplete. */
 export type Problem = Partial<ProblemBody>;
 
-/** Returns the title only if the service sent it, because another server might echo the request. */
+/**
+ * Returns the title for an error message, or "" if the lock service didn't send the problem. Another server's title
+ * might echo the request.
+ */
 export function ownTitle({ type, title }: Problem): string {
   return typeof type === "string" && type.startsWith("urn:holdfast:problem:") && typeof title === "string"
     ? ` (${title})`
     : "";
 }
 
-/** Returns the service's invalid fields or detail message. The service never echoes values. */
+/** Describes the invalid fields, or else returns the detail message. The service never echoes values in either. */
 function describeFaults(problem: Problem): string {
   const { errors, detail } = problem;
   if (ownTitle(problem) === "") return "";
@@ -26,14 +29,20 @@ export function explanationOf(problem: Problem, text: string): string {
   return ownTitle(problem) === "" ? cloudflareError(text) : describeFaults(problem).replace(/\.$/, "");
 }
 
-/** Not retried, although their status is 503. After `under-replicated`, the service has released the lease. */
+/**
+ * Error codes that aren't retried, even though their status is 503. For `under-replicated`, the service has already
+ * released the lease.
+ */
 const FINAL: readonly Problem["code"][] = ["refused", "misconfigured", "under-replicated"];
 
 export function isTemporary(status: number, { code }: Problem): boolean {
   return status === 429 || (status >= 500 && !FINAL.includes(code));
 }
 
-/** Whether the service or its database is down. A Worker gets 530 for a nonexistent host. */
+/**
+ * Whether the service or its database is down. Status 530 doesn't count, because a Cloudflare Worker gets it for a
+ * nonexistent host.
+ */
 export function isOutage(status: number, problem: Problem): boolean {
   if (ownTitle(problem) === "") return status >= 500 && status !== 530;
   return problem.code === "unavailable" || problem.code === "stopping";
@@ -95,7 +104,7 @@ function refusal(answered: string, problem: Problem): HoldfastError {
   return new HoldfastError("refused", why ? `${answered}: ${why}` : `${answered}.`, { reason });
 }
 
-/** Wraps other errors for states that can only expose a HoldfastError. */
+/** Converts any error to a HoldfastError, for the `error` field of a lock state. */
 export function asError(error: unknown): HoldfastError {
   if (error instanceof HoldfastError) return error;
   const message = withExplanation(

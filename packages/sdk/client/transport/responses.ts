@@ -54,8 +54,8 @@ export function readAcquire(answer: ServiceResponse): AcquireReply | undefined {
   const { code, retryInMs } = answer.body;
   if (code === "attempt-ended") return { status: "ended" };
   const busy = code === "held" || code === "queue-full" ? readBusy(answer) : undefined;
-  // Multi-node locks have no queue, and this attempt's earlier requests may have left votes behind. Those are withdrawn
-  // when the attempt is abandoned.
+  // Multi-node locks have no queue, so the service says when to retry. This attempt's earlier requests may have left
+  // votes on some nodes. `unsettled` makes the caller withdraw those votes if it gives up.
   const again = isInteger(retryInMs) && { retryInMs, unsettled: true };
   return busy && { status: code === "held" ? "held" : "full", ...busy, ...again };
 }
@@ -116,7 +116,10 @@ function known({ hash, weight, mode, metadata }: InspectionBody["waiters" | "hol
   return { hash, weight, mode, metadata } as Omit<Shown, "since">;
 }
 
-/** Converts the service's times to the database's clock, which fencing tokens are derived from. */
+/**
+ * Reads an inspection, converting its times from the service's clock to the database's clock. Fencing tokens are
+ * derived from the database's clock, so the first holder's token gives the offset.
+ */
 export function readInspection({ body }: Pick<ServiceResponse, "body">): InspectReply | undefined {
   const { kind, capacity, used, holders, waiters, waiting, lastFence, nodes, asOf } =
     body as Partial<InspectionBody>;
@@ -140,7 +143,7 @@ export function readInspection({ body }: Pick<ServiceResponse, "body">): Inspect
     closedUntil: 0,
     waiting,
     holders: holders.map((holder) => {
-      // The service sends `since` for a lease that was never extended.
+      // For a lease that was never extended, the service sets `renewedAt` to `since`.
       const { fence, since, renewedAt = since, expiresAt } = holder;
       const renewal = renewedAt > since && { renewedAt: renewedAt - aheadMs };
       return { ...known(holder), fence, expiry: expiresAt - aheadMs, ...renewal };

@@ -18,7 +18,7 @@ export interface Tokens {
    * success.
    */
   replace(): Promise<boolean>;
-  /** Stops fetching tokens, because the provider may now serve another user. */
+  /** Stops fetching tokens, because `getToken` may now return another user's token. */
   stop(): void;
 }
 
@@ -38,12 +38,15 @@ export function fixedToken(token: string): Tokens {
 }
 
 /**
- * Tokens are refreshed this long before expiration, or halfway through their lifetime if that's later. A blocked or
- * closing page can't fetch a token and must rely on the remaining time.
+ * Tokens are refreshed this long before expiration, or halfway through their lifetime if that's later. The margin is
+ * for a blocked or closing page, which can't fetch a new token and needs the current one to still be valid.
  */
 const EARLY_MS = 300_000;
 
-/** Shares one `getToken` call among requests, calling again if it takes longer than `timeoutMs`. */
+/**
+ * Caches the token from `getToken`. Concurrent requests share one pending `getToken` call. Once that call has taken
+ * longer than `timeoutMs`, the next request starts a new one.
+ */
 export function providedToken(getToken: GetToken, clock: Clock, timeoutMs: number): Tokens {
   let token: string | undefined;
   /** Wall-clock time. Infinity if the token doesn't expire. */
@@ -60,7 +63,8 @@ export function providedToken(getToken: GetToken, clock: Clock, timeoutMs: numbe
     const now = clock.wall();
     const { expiresAt, lifetimeMs } = readTimes(newToken);
     token = newToken;
-    // If a new token appears expired or valid beyond its lifetime, the local clock is wrong.
+    // Normally, the token ends at `expiresAt`. If that's already past or more than a full lifetime away, the local
+    // clock is wrong, so count the lifetime from now.
     endsAt = expiresAt > now ? Math.min(expiresAt, now + lifetimeMs) : now + lifetimeMs;
     refreshAt = endsAt - Math.min(EARLY_MS, (endsAt - now) / 2);
     return newToken;
@@ -112,8 +116,9 @@ export function providedToken(getToken: GetToken, clock: Clock, timeoutMs: numbe
 const CHECK_MS = 2000;
 
 /**
- * Keeps the token fresh while the page has anything to release, even without requests, because a closing page has no
- * time to fetch one. Call the returned function whenever `isNeeded` may have become true.
+ * Keeps the token fresh while the page has anything to release, even if it isn't sending requests. A closing page needs
+ * a token to release its locks and has no time to fetch one. Call the returned function whenever `isNeeded` may have
+ * become true.
  */
 export function tokenRefresher(tokens: Tokens, clock: Clock, isNeeded: () => boolean): () => void {
   let isScheduled = false;

@@ -63,14 +63,17 @@ export function createTransport({
   clock,
   ready,
 }: TransportOptions) {
-  /** True once a response could be read, so the page's origin is allowed. */
+  /** True once any response has been read, which proves that CORS allows the page's origin. */
   let originAllowed = false;
   /**
    * True once the service itself has responded. That proves the URL is correct, so a later proxy response means an
    * outage.
    */
   let hasAnswered = false;
-  /** After a call gets no response, non-waiting calls skip retries to let the service recover. */
+  /**
+   * True if the last call failed with `unavailable`. While it's true, calls that don't wait for a lock skip their
+   * retries, to let the service recover.
+   */
   let unreachable = false;
 
   const buildHeaders = (token: string, call: Call): Record<string, string> => ({
@@ -125,7 +128,7 @@ export function createTransport({
     originAllowed = true;
     const { status, headers, text } = sent;
     const body = parseJson(text) ?? {};
-    // A fresh token may allow a lock that this one doesn't, such as a new document's.
+    // On a 403 for a lock, try a fresh token. It may grant access that this token lacks, such as to a new document.
     const lacksName = status === 403 && call.name !== undefined;
     const hasNextToken = lacksName
       ? mayRefresh && (await raceTimeout(clock, leftMs(), tokens.replace(), options.signal))
@@ -232,8 +235,8 @@ export function parseJson(text: string): Record<string, unknown> | undefined {
 const PROBE_MS = 3000;
 
 /**
- * Returns the page's origin if CORS blocks it. That looks like a network failure, but a `no-cors` request still
- * succeeds.
+ * Returns the page's origin if the service's CORS policy blocks it. A blocked request looks like a network failure, so
+ * this sends a `no-cors` request, which succeeds if the service is reachable.
  */
 async function refusedOrigin(fetch: typeof globalThis.fetch, url: string): Promise<string | undefined> {
   const origin = globalThis.location?.origin;

@@ -53,7 +53,7 @@ export function unknownLock(name: string, error?: HoldfastError): WatchedLock {
   return { name, status: "unknown", holder: undefined, holders: [], waiters: [], waiting: 0, error };
 }
 
-/** Guards against responses from a proxy. */
+/** Checks the shape of a lock state, because the response may have come from a proxy instead of the service. */
 export function isPeople(value: unknown): value is People {
   const { name, holders, waiters } = (value ?? {}) as Partial<People>;
   return typeof name === "string" && Array.isArray(holders) && Array.isArray(waiters);

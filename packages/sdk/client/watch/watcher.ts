@@ -79,7 +79,9 @@ export class Watcher {
     else this.#run(this.#names, this.#running.signal).catch(() => {});
   }
 
-  /** The page's next user must not see data read with a closed client's token. */
+  /**
+   * Resets every state to `unknown` after the client closes, so the page's next user can't see the last user's data.
+   */
   #forget(): void {
     for (const name of [...this.#states.keys(), ...this.#names]) this.#set(unknownLock(name));
   }

@@ -195,7 +195,7 @@ export class Redlock extends ErrorEmitter<"clientError"> {
 function fail(message: string, error: unknown): never {
   const { name, code, attempts, message: why } = error as ExecutionError;
   if (name !== "ExecutionError") throw error;
-  // Callers detect contention by matching the original's message.
+  // Keep the original library's exact message for `timeout`, because callers match it to detect contention.
   throw new LockError(code === "timeout" ? message : `${message} ${why}`, attempts.length, code, {
     cause: error,
   });

@@ -29,7 +29,7 @@ export class Holding {
   readonly #leases = new Map<Client, Lease>();
   readonly #quorum: number;
   readonly #lost = new AbortController();
-  /** Aborts with the reason of the lease whose loss ended the majority. */
+  /** Aborts when a lost lease leaves the lock without a majority. The abort reason comes from that lease. */
   readonly signal: RedlockAbortSignal = this.#lost.signal;
   #closed = false;
 
@@ -48,8 +48,8 @@ export class Holding {
   }
 
   /**
-   * Calls `work` if the lock is still held. Only a single server's lease goes through `beginWork`'s check. With
-   * multiple servers, the one checked might be down.
+   * Calls `work` if the lock is still held. With one server, this goes through `beginWork`, which may extend the lease
+   * first. With multiple servers, it skips `beginWork`, because the chosen lease's server might be down.
    */
   begin<T>(work: () => T | Promise<T>): T | Promise<T> {
     this.signal.throwIfAborted();
