@@ -62,7 +62,8 @@ export function manualClock(startWallMs: number = DEFAULT_WALL_MS, seed?: number
     now: () => time.nowMs,
     wall: () => time.nowMs + wallOffset,
     setTimeout(fn, ms) {
-      // Real platforms fire these timers immediately, which would hide the bug.
+      // Throw on a NaN or oversized delay. Real platforms fire such a timer immediately, which would hide the caller's
+      // bug.
       if (Number.isNaN(ms) || ms > MAX_TIMER_MS) throw new RangeError(`a timer cannot wait ${ms} ms`);
       return time.at(time.nowMs + Math.max(ms, 0), fn);
     },

@@ -41,7 +41,8 @@ interface Entry extends Open {
 }
 
 /**
- * Called before each request that may create a lease or queue entry, and with `undefined` once the attempt has neither.
+ * Called with the attempt before each request that may create a lease or queue entry. Called with `undefined` once the
+ * attempt has no lease or queue entry.
  */
 export type OpenListener = (key: string, open: Open | undefined) => void;
 

@@ -106,7 +106,8 @@ export function httpCommands(
         });
         if (pageEnd.aborted) return { status: "ended" };
         const { status } = reply;
-        // If multiple requests were sent, an earlier one may still arrive.
+        // A rejection proves that the attempt holds nothing only if it wasn't retried. After a retry, an earlier
+        // request may still reach the service.
         const isRefused = (status === "held" || status === "full") && sent <= 1;
         if (isRefused || status === "ended" || status === "apart") forget(names, claim);
         return reply;
@@ -133,7 +134,8 @@ export function httpCommands(
       { owner, remainingMs }: { readonly owner: string; readonly remainingMs: number },
       fence: number,
     ): void {
-      // Another process acquired the lease with the same attempt ID.
+      // A different owner means that another process acquired the lease with the same attempt ID. Track the lease under
+      // that owner instead of ours.
       if (owner !== claim.owner) attempts.ended(name, claim);
       attempts.granted(name, { ...claim, owner }, fence, remainingMs);
     }
@@ -193,8 +195,8 @@ export function httpCommands(
           const answers = parts.map(({ call, count }) =>
             transport.call(call, run, (answer) => readRemaining(answer, count)),
           );
-          // Process the worker's renewals first. A response delayed by a dialog would otherwise make the lease look
-          // expired.
+          // Process the worker's renewals before returning this response. If a dialog blocked the page and delayed the
+          // response, the lease would otherwise look expired.
           return (await Promise.all(answers).finally(standIn?.caughtUp)).flat();
         };
         const extended = extendAtAnyService(rows, (sent) => extend(extensions(sent)));
@@ -230,7 +232,8 @@ export function httpCommands(
         };
         const call = { path: lockPath(name, "convert"), body, name };
         const reply = await send("extend", [name], options, call, readConvert);
-        // Keep tracking the attempt after "lost", because its lease may just be in the other mode.
+        // Keep tracking the attempt after a "lost" reply, because it may still hold the lock in the other mode (read or
+        // write).
         if (reply.status === "converted") attempts.granted(name, claim, reply.fence, reply.remainingMs);
         return reply;
       },

@@ -82,7 +82,8 @@ export interface Token extends Noted {
 /** All the client's fencing tokens for a lock, from the grant and from conversions. */
 export function listFences(record: OperationRecord, name: string): Token[] {
   const grant = { asked: record.invoked, converted: record.granted, weight: record.weight };
-  // A conversion with no response may have run. A later conversion to the same weight then gets its token.
+  // A conversion that got no response may still have run. A later conversion to the same weight then receives the token
+  // that the first one produced, so remember the first request for each weight.
   const firstAsked = new Map<number, number>();
   return [grant, ...record.conversions].flatMap(({ asked, converted: told, weight }) => {
     const askedIndex = firstAsked.get(weight) ?? asked.index;

@@ -28,7 +28,7 @@ export interface Served {
   /** Ordered by start time. */
   readonly all: readonly Serve[];
   of(op: Operation): readonly Serve[];
-  /** How many ended between these times. */
+  /** How many of the periods in `all` ended between these times. */
   endedIn(from: number, until: number): number;
 }
 
@@ -48,8 +48,8 @@ export function readServed(states: readonly ServerState[]): Served {
       place = findPlace(holder, before, place);
       let serve = before[place];
       if (!serve || (at > serve.to && holder.until > at)) serve = begin(holder, state);
-      // An expired holder stays stored until the next request. If the clock jumped forward, the leases it cut short end
-      // now, not earlier.
+      // An expired holder stays stored until the next request, so update only a period that hasn't ended. If a forward
+      // clock jump cut the lease short, its period ends now, not earlier.
       else if (at <= serve.to) serve.to = Math.max(holder.until, at);
       serve.seenIn = state;
       now.push(serve);
@@ -128,7 +128,7 @@ export function freeFrom({ at, holders, capacity, closedUntil = at }: ServerStat
 
 /** The difference between two successive states of a queue. */
 export interface QueueChange {
-  /** Waiters that left their position. Those also in `come` moved further back; the rest are gone. */
+  /** Waiters that left their position. A waiter that's also in `come` moved further back. The others left the queue. */
   readonly left: readonly ServerWaiter[];
   readonly come: readonly ServerWaiter[];
   /** How many of `come` are ahead of a waiter that stayed. */

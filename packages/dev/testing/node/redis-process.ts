@@ -6,8 +6,8 @@ import { delimiter, join, resolve, sep } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
 /**
- * Whether the given process responds to PING on this port. Another server may have taken the port first. A password
- * error counts as a response.
+ * Whether the process `pid` responds to PING on this port. The ID is checked because another server may have taken the
+ * port first. A password error counts as a response.
  */
 async function redisAnswers(port: number, pid: number): Promise<boolean> {
   const replies = await exchange(port, "PING\r\nINFO server\r\n");
@@ -157,7 +157,8 @@ export interface Reaper {
   dismiss(): void;
 }
 
-// Only this process has the pipe's write end, so the pipe closes when it exits.
+// The script reads process IDs from a pipe until the pipe closes, then cleans up. Only this Node process has the pipe's
+// write end, so the pipe closes when Node exits.
 const SCRIPT = `
 pid=
 while read -r line; do pid=$line; done

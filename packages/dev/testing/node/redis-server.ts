@@ -114,7 +114,8 @@ export async function startRedisServer(options: RedisServerOptions = {}): Promis
 }
 
 /**
- * Retries because another process may take the port before the server listens. Never retries a caller-specified port.
+ * Starts the server on `wanted` or on a free port. Another process may take the free port before the server listens, so
+ * this retries with a new one. It never retries `wanted`.
  */
 async function startOnPort(
   wanted: number | undefined,

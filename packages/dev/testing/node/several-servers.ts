@@ -40,7 +40,7 @@ export async function startRedisCluster(options: RedisClusterOptions = {}): Prom
   const { masters: count = 3, args = [] } = options;
   if (!Number.isInteger(count) || count < 3 || count > 16)
     throw new Error(`masters must be an integer from 3 to 16, not ${count}`);
-  // The default bus port is 10,000 above the server's port, and may be in use.
+  // Pick free cluster bus ports, because the default (10,000 above the server's port) may be in use.
   const busPorts = await Promise.all(Array.from({ length: count }, freePort));
   const masters = await startAll(
     busPorts.map((port) => ({
@@ -102,7 +102,8 @@ async function until(holds: () => Promise<boolean>, problem: string): Promise<vo
 
 async function knowsAll({ port }: RedisServer, count: number): Promise<boolean> {
   const info = await exchange(port, "CLUSTER INFO\r\nCLUSTER LINKS\r\n");
-  // A node drops published messages from an incoming link until it has identified the sender.
+  // Wait until this node has identified an incoming link from every other node. Until it identifies a link's sender, it
+  // drops the messages published over that link.
   if ((info.match(/^from\r$/gm) ?? []).length < count - 1) return false;
   return [
     "cluster_state:ok",

@@ -13,7 +13,8 @@ interface Answer {
   readonly body: string;
 }
 
-// Earlier builds returned the response directly, and one returned a promise. This type supports both.
+// Most earlier builds of `carryOut` returned the response directly, but one returned a promise. This type supports
+// both.
 /** A response that also works as a promise of itself. */
 export type CarriedOut = Answer & Promise<Answer | undefined>;
 
@@ -70,7 +71,8 @@ export function createCarryOut({ table, time, isDown, withStops, execute, send }
   }
 
   function carryOut(request: ReadRequest, stopAfter?: number | FindScriptFault) {
-    // Only the promise-based release supported fault functions and transactions, so pass those to `execute`.
+    // Fault functions and transactions go to the asynchronous `execute`. Their callers expect a promise, because only
+    // the build that returned one supported them.
     if (typeof stopAfter === "function") return execute(request, stopAfter);
     if (stopAfter === undefined && TRANSACTION.test(request.url)) return execute(request);
     time.entered();
@@ -79,7 +81,7 @@ export function createCarryOut({ table, time, isDown, withStops, execute, send }
   return carryOut as (...args: Parameters<typeof carryOut>) => CarriedOut;
 }
 
-/** The methods aren't enumerable, so the response still equals a plain object. */
+/** Makes a response usable as a promise. The added methods aren't enumerable, so it still equals a plain object. */
 function addPromiseMethods(answer: Answer): Answer {
   const promise = Promise.resolve({ ...answer });
   for (const name of ["then", "catch", "finally"] as const)

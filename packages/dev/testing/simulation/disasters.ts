@@ -27,7 +27,10 @@ const MAX_DOWN_MS = 2000;
 const MAX_STANDSTILL_MS = 20_000;
 const MAX_STEP_MS = 60_000;
 const MAX_LAG_MS = 1000;
-/** A client notices a server clock change in the next response. Every waiter polls at least every 30 s. */
+/**
+ * How long clients may take to notice a server clock change. A client notices it in its next response, and every waiter
+ * polls at least every 30 s.
+ */
 const STEP_NOTICED_AFTER_MS = 40_000;
 const SERVER_STEP_MS = [1000, 10_000] as const;
 

@@ -17,7 +17,7 @@ const MAX_DELAY_MS = 4000;
 const LATEST_STOP = 12;
 const MAX_REPEAT_MS = 1500;
 
-/** Round-trip time multiplier for a nearby client. */
+/** Round-trip time multiplier for a client in the server's data center. */
 const NEAR = 1 / 20;
 
 export function createNetwork(ends: Ends): Network {

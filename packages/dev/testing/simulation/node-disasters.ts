@@ -35,8 +35,9 @@ const MAX_SLOW_MS = 3000;
 const STEP_MS = [1000, 20_000] as const;
 
 /**
- * Schedules disasters for multiple servers. At most a minority lose data or can't vote at any time, which is all a
- * quorum tolerates. In most runs, more servers may be unreachable, which only delays clients.
+ * Schedules disasters for multiple servers. At any time, at most a minority of the servers have lost data or can't
+ * vote, because a quorum can't tolerate more. In most runs, additional servers may be unreachable, which only delays
+ * clients.
  */
 export function planNodeDisasters(scene: NodeScene): void {
   const { kinds, random, faultsMs, mendMs, time, nodes, injector, clients } = scene;
@@ -47,8 +48,8 @@ export function planNodeDisasters(scene: NodeScene): void {
   const brokenUntil = new Map<string, number>();
 
   /**
-   * Picks a node for a fault. `counts` is true if the fault makes the node unhealthy. In that case, if `most` nodes are
-   * already unhealthy, picks one of them.
+   * Picks a node for a fault. Pass `counts` if the fault makes the node unhealthy. Once `most` nodes are unhealthy,
+   * such a fault goes to one of those nodes, so the majority stays healthy.
    */
   function choose(chosen: number, lastsMs: number, counts: boolean): Node | undefined {
     const broken = nodes.filter(({ name }) => (brokenUntil.get(name) ?? 0) > time.nowMs);
@@ -91,8 +92,8 @@ export function planNodeDisasters(scene: NodeScene): void {
         if (injector.inject("isolate-server", id, undefined, forMs, node.name)) cutOff(node, forMs);
       };
       /**
-       * A server loses its data during or just after an outage of other servers. Soon after it can vote again, the
-       * remaining servers become unreachable.
+       * Isolates a minority of the servers, and makes another server lose its data during or just after that outage.
+       * Soon after that server can vote again, isolates the servers that haven't been affected yet.
        */
       const plot = () => {
         const node = choose(chosen, beforeMs + soonMs + mendMs, true);

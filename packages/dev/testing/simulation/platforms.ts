@@ -23,7 +23,7 @@ export function createPause(
   return async () => {
     if (!kind || machine.state !== "running") return false;
     const [drawn, ms, id] = [random.between(0, 1), random.magnitude(...PAUSE_MS), `${name}#${++pauses}`];
-    // There are fewer pauses than messages, so each is more likely to have a fault.
+    // Pauses are rarer than messages, so use the square root of the per-message rate to raise the chance of a fault.
     if (drawn >= Math.sqrt(injector.rate(kind)) || !injector.inject(kind, id, name, ms)) return false;
     if (kind === "freeze-idle" && ms >= DROPS_AFTER_MS) for (const { streams } of networks) streams.drop();
     await machine.block(ms);

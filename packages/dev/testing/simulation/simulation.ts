@@ -196,7 +196,10 @@ function fetchOver(urls: readonly string[], networks: readonly Network[]): typeo
 
 /** These faults may break lock guarantees. Fewer runs include them, so most runs check every guarantee. */
 const SELDOM: ReadonlySet<FaultKind> = new Set(["lose-data", "failover", "step-server-clock"]);
-/** A quorum tolerates a server that loses its data. */
+/**
+ * With multiple servers, data loss and failover needn't be rare, because a quorum tolerates a server that loses its
+ * data.
+ */
 const SELDOM_FOR_NODES: ReadonlySet<FaultKind> = new Set(["step-server-clock"]);
 
 /** Selects about half of the faults, each with its own rate. */

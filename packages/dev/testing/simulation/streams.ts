@@ -74,7 +74,7 @@ export function createStreams(ends: Ends, link: Link): Streams {
       let opened: EventStream | undefined;
       let stalled = false;
       let leave: (() => void) | undefined;
-      /** Data on one connection stays in order. */
+      /** When the latest data arrives. Later data never arrives before it, because a connection preserves order. */
       let lastArrival = 0;
       const later = (afterMs: number, what: () => void) => {
         lastArrival = Math.max(lastArrival, time.nowMs + afterMs);

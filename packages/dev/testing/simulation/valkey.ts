@@ -147,7 +147,8 @@ export async function bootValkey(wallMs: () => number): Promise<Valkey> {
     renewRunId() {
       const before = runId();
       const renewed = String(++runs).padStart(RUN_ID_LENGTH, "0");
-      // The run ID also appears in buffers and on the stack, so use INFO to check that the right copy changed.
+      // Overwrite the run ID in the server's memory. Copies also appear in buffers and on the stack, so try each match
+      // until INFO reports the new ID.
       for (let at = runIdAt ?? memory().indexOf(before, 0, "latin1"); ; ) {
         if (at < 0) throw new Error("the server's run id was not found in its memory");
         memory().write(renewed, at, "latin1");
@@ -175,7 +176,7 @@ export async function bootValkey(wallMs: () => number): Promise<Valkey> {
       if (commands.length === 0) return [];
       // Sent as one chunk, since the server reads one chunk per pass.
       socket.input.push(encodeCommands(commands));
-      // The first pass runs the commands, the second one writes replies and published messages.
+      // The server's first pass runs the commands. Its second pass writes the replies and published messages.
       step();
       const all: Reply[] = [];
       for (let pass = 0; pass < MAX_PASSES; pass++) {

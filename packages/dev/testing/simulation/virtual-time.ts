@@ -11,8 +11,9 @@ export interface VirtualTime extends Pick<Timeline, "nowMs" | "events" | "at"> {
 }
 
 /**
- * How many `setImmediate` callbacks run per event loop iteration. Node drains microtasks between them, so promises
- * settle without a full iteration per event, which would take longer than the event itself.
+ * How many `setImmediate` callbacks run per event loop iteration. Node drains microtasks between the callbacks, so
+ * promises settle after each one. This avoids a full loop iteration per simulated event, which would take longer than
+ * the event itself.
  */
 const TURNS = 50;
 

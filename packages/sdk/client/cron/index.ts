@@ -99,7 +99,9 @@ const BEGUN: ReadonlySet<BeginReply["state"]> = new Set([
 ]);
 const FINISHED: ReadonlySet<FinishReply["state"]> = new Set(["recorded", "stale"]);
 
-/** Accepts only known states. The job must not run if a newer service returns an unknown one. */
+/**
+ * Accepts only known states, so the job doesn't run if a newer service returns a state that this client doesn't know.
+ */
 function readState<Reply extends { readonly state: string }>(states: ReadonlySet<Reply["state"]>) {
   return (answer: ServiceResponse): Reply | undefined =>
     states.has(answer.body.state as Reply["state"]) ? readTimed(answer) : undefined;

@@ -5,7 +5,8 @@ import type { BeginAsk, BeginReply, FinishAsk, FinishReply } from "../../cron/in
 import { TASK_LIMITS } from "../../runs/check.ts";
 
 /**
- * Starts a run, retrying without `missedAfterMs` if necessary. Platforms set it by default, and it only affects status.
+ * Starts a run. If the service rejects the request, retries without `missedAfterMs`. Platforms set that field by
+ * default, and it only affects status.
  */
 export function beginAtAnyService(
   ask: BeginAsk,
