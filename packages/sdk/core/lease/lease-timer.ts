@@ -14,14 +14,14 @@ interface TimerOwner {
 }
 
 /**
- * A lease's expiration or renewal timer. Leases don't share timers, because each timer runs in the context where it was
- * set: the call that acquired the lease.
+ * A lease's expiration or renewal timer. A timer runs in the async context where it was set, so each lease has its own
+ * timers, which run in the context of the call that acquired it.
  */
 export class LeaseTimer {
   readonly #clock: Clock;
   readonly #owner: TimerOwner;
   #handle: unknown;
-  /** Uses the monotonic clock. */
+  /** When the timer will fire, on the monotonic clock. */
   #firesAt = Number.POSITIVE_INFINITY;
   #keptAlive = 0;
 

@@ -3,8 +3,9 @@ import { type Clock, elapsedMs, type Instant, instant } from "../clock.ts";
 import type { LeaseState } from "./lease-state.ts";
 
 /**
- * An `await using` block that exits this soon after the abort is assumed to have noticed it. Some APIs, such as browser
- * `fetch`, react to an abort without reading the signal's properties.
+ * If an `await using` block exits this soon after the signal aborts, assume that the holder noticed the loss. Tracking
+ * reads of the signal isn't enough, because some APIs, such as browser `fetch`, react to an abort without reading the
+ * signal's properties.
  */
 const REACTION_MS = 50;
 

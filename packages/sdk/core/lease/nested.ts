@@ -56,8 +56,8 @@ function checkCovers(lease: HeldLease, target: Target): void {
 }
 
 /**
- * Verifies that another client's lease is on the same database and namespace, which only the store can tell. A minimal
- * extension checks this without changing the lease.
+ * Verifies that a lease from another client is in this client's database and namespace. Only the store can tell, so
+ * this client tries to extend the lease by the minimum TTL, which doesn't change the lease.
  */
 async function checkSameLock(
   manager: LeaseManager,

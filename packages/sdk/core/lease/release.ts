@@ -10,8 +10,8 @@ import type { LeaseManager } from "./manager.ts";
 export type SendRelease = (options: RunOptions) => Promise<boolean>;
 
 /**
- * Minimum time budget for a release that includes a write. It can outlast the lease, because the response reports what
- * was written.
+ * Minimum time budget for a release that includes a write. The request may continue after the lease expires, because
+ * the caller still needs the response to learn what was written.
  */
 const MIN_WORK_MS = 5000;
 
@@ -21,8 +21,8 @@ const MIN_WORK_MS = 5000;
  * @throws the store's error. If the error may be transient, the release is retried in the background.
  */
 export async function release(manager: LeaseManager, lease: LeaseState): Promise<ReleaseOutcome> {
-  // Wait one microtask, because an abort listener may call this before the runs that use the lease's signal
-  // (`followers`) have been notified of `close()`.
+  // When `close()` aborts the lease's signal, runs that use the signal add themselves to `followers`. An earlier abort
+  // listener may call `release` before they do, so wait one microtask before checking `followers`.
   if (lease.isGivenUp) await Promise.resolve();
   if (lease.followers.size > 0) {
     lease.leaveToClose();
@@ -30,8 +30,8 @@ export async function release(manager: LeaseManager, lease: LeaseState): Promise
   }
   const { loss } = lease;
   if (loss) {
-    // A lost lease may still need releasing. An expired lease lasts slightly longer on the server, and if one of
-    // multiple locks was taken, the rest are still held.
+    // A lost lease may still need releasing, in two cases. A lease that expired locally lasts slightly longer on the
+    // server. A multi-lock lease that had one lock taken still holds the rest.
     if (loss !== "taken" || lease.terms.names.length > 1) void releaseLater(manager, lease);
     return report(manager, lease, loss === "taken" ? "lost" : "expired");
   }

@@ -38,7 +38,7 @@ export class Renewal {
     this.#timer.set();
   }
 
-  /** The lease duration as of the latest response, capped at the renewal TTL. */
+  /** The duration that the store last granted, capped at the lease's `ttlMs`. */
   get spanMs(): number {
     return Math.min(this.lease.deadline.ms, this.lease.terms.ttlMs);
   }

@@ -6,7 +6,7 @@ import type { LeaseState } from "./lease-state.ts";
 import { Renewal } from "./renewal.ts";
 import type { Scheduler } from "./scheduler.ts";
 
-/** A batch also includes leases coming due within this fraction of their duration. */
+/** A lease can join a batch before its renewal is due, by up to this fraction of the lease's duration. */
 const EARLY_FRACTION = 1 / 4;
 const RESEND_FRACTION = 1 / 4;
 const MIN_RESEND_MS = 500;
@@ -120,8 +120,8 @@ export class Renewer {
     });
     for (const [i, { renewal }] of tasks.entries()) {
       const reply = replies[i] as TimedExtendReply;
-      // Don't apply a rejected batch's result, because a single lease may have caused the rejection. The retry
-      // determines each lease's outcome.
+      // If the store rejected the whole batch, a single lease may be the cause, so don't apply the error to every
+      // lease. The retry determines each lease's outcome.
       if (tasks.length > 1 && isRejection(reply.error)) continue;
       renewal.inContext(() => this.#apply(renewal, reply, extensions[i]?.ttlMs ?? 0));
     }
@@ -130,8 +130,8 @@ export class Renewer {
 
   #apply(renewal: Renewal, reply: TimedExtendReply, ttlMs: number): void {
     applyExtension(this.#context.emit, renewal.lease, reply);
-    // Schedule the next renewal only if this one succeeded. A lease that the store no longer has stays open locally
-    // while its release is in flight, but renewing it again is pointless.
+    // Schedule the next renewal only if this one succeeded. While a release is in flight, the lease stays open locally
+    // even if the store no longer has it, and renewing it again would be pointless.
     if (reply.remainingMs > 0) renewal.renewed(ttlMs);
   }
 }

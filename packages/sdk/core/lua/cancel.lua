@@ -35,7 +35,8 @@ for i = 1, Lock.count() do
   local request = request_at(i)
   local lock, rejection = Lock.read(Lock.keys(i), request.kind, request.capacity)
   if Lock.is_newer(rejection) then return rejection end
-  -- A lock with no record has no lease. Create a record only if an acquire must be blocked.
+  -- A lock with no record has no lease to release, so skip it. The exception is when an acquire may still be
+  -- in flight: blocking that request requires creating a record.
   local may_still_acquire = request.kind ~= nil
   if lock and (may_still_acquire or not lock.is_new) then cancel(lock, request.waiter) end
 end

@@ -25,7 +25,8 @@ local writes = Batch.decode(5 * name_count + 1, 5)
 local result = {}
 
 local function write(begin, was_stopped)
-  -- There's no way to tell whether an HINCRBY already ran, so a retry can neither resume nor restart.
+  -- An earlier execution was interrupted after it began writing. There's no way to tell which writes ran,
+  -- and repeating one such as HINCRBY isn't safe, so don't resume or restart them.
   if was_stopped then return 'uncertain' end
   begin()
   result = Batch.run(writes)

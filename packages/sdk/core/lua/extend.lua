@@ -36,7 +36,8 @@ end
 
 local function extend(lock, lease)
   local holder = Holders.find_own(lock, lease.attempt, lease.owner)
-  -- An expired lease can linger if more leases expired than one script can process (lib/limits.lua).
+  -- Check the expiration too. A script removes only a limited number of expired leases (lib/limits.lua), so
+  -- this holder may have expired without being removed.
   if not holder or holder.expires_at <= Clock.now() then return NOT_HELD end
   if lease.min_fence > Clock.micros() + MAX_AHEAD_MICROS then return NOT_HELD end
   Holders.extend(lock, holder, lease.ttl_ms)

@@ -16,7 +16,8 @@ local Overflow = require('locks.overflow')
 local Recent = require('locks.recent')
 
 local call_id, wanted = ARGV[1], ARGV[2]
--- The call ID is stored in `record.broken`, with a prefix indicating the outcome.
+-- The call ID is stored in `record.broken` so that a retry gets the same reply. The prefix records whether a
+-- lease was revoked.
 local mark_if_broken, mark_if_none = '!' .. call_id, '.' .. call_id
 
 local function find_wanted(holders)
@@ -26,7 +27,8 @@ local function find_wanted(holders)
   return nil
 end
 
--- Holders are keyed by attempt, so this scan is unbounded. It's read-only and safe to interrupt.
+-- Finds the holder to revoke. Holders can't be looked up by hash or fencing token, so this may scan all of
+-- them. The scan needs no limit, because it's read-only and safe to interrupt.
 local function search(lock)
   local found = find_wanted(lock.record.holders)
   local offset, has_more = 0, true

@@ -25,7 +25,8 @@ local max_listed = tonumber(ARGV[1])
 
 -- Only report a waiter as gone after it's had plenty of time to subscribe.
 local MIN_GONE_AGE_MS = 5000
--- No waiter has the nonce "-", so clients ignore this message.
+-- Published to check whether a channel has a subscriber. Clients ignore it, because no waiter has the nonce
+-- "-".
 local PING = 'ping -'
 
 local function list_holders(lock)

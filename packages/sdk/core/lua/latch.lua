@@ -33,7 +33,7 @@ local function read_other_type()
   local record = Record.decode(text)
   if not record then return nil, NOT_A_LATCH end
   if record.kind ~= 'unused' then return nil, { 'kind', record.kind, record.capacity } end
-  -- The name is unused. Its record only notes a force release that found no lease.
+  -- The name is free to become a latch. This record exists only because a force release found no lease.
   redis.call('DEL', key)
   return NEW_LATCH
 end
@@ -48,8 +48,8 @@ local function read_latch()
     if first_reply then latch.first_reply = tonumber(first_reply) end
     return latch
   end
-  -- The latch's fields are missing. If the hash exists, it isn't a latch, unless an interrupted script just
-  -- created it.
+  -- The key has no latch fields. Treat it as a new latch if it doesn't exist, or if an interrupted script
+  -- created it with just a placeholder. Any other hash isn't a latch.
   if redis.call('EXISTS', key) == 1 and not NewKey.has_placeholder(key) then return nil, NOT_A_LATCH end
   return NEW_LATCH
 end

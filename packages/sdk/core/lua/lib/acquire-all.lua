@@ -29,8 +29,8 @@ function AcquireAll.run(count, entry)
     local lock, rejection = Lock.read_as(Lock.keys(i), 'mutex', 1)
     if not lock then return rejection end
     Handover.catch_up(lock)
-    -- Save catch_up's changes for other waiters even if this request is rejected. However, an unused name
-    -- must not become a mutex unless it's acquired.
+    -- catch_up may have served other waiters, so commit now in case this request is rejected. Don't commit
+    -- an unused name, because that would make it a mutex without anyone acquiring it.
     if not lock.was_unused then Commit.run(lock) end
     local obstacle = find_obstacle(lock, waiter)
     if obstacle then return obstacle end

@@ -45,7 +45,8 @@ end
 -- "granted" always means the full TTL from now.
 local function confirm(lock, request, holder)
   local waiter = request.waiter
-  -- An expired lease can linger if more leases expired than one script can process (limits.lua).
+  -- A script removes only a limited number of expired leases (limits.lua), so this holder may have expired
+  -- without being removed.
   if holder.expires_at <= Clock.now() then return { 'ended' } end
   -- The lease has less weight than requested: ../convert.lua downgraded it, or the attempt ID was reused.
   if waiter.weight > holder.weight then return { 'ended' } end
@@ -58,7 +59,8 @@ local function confirm(lock, request, holder)
 end
 
 local function take(lock, waiter)
-  -- The caller may be queued, for example if it jumps the queue after an earlier request joined it.
+  -- Remove the caller's queue entry, if any. For example, it may have joined the queue with an earlier
+  -- request and be jumping the queue with this one.
   if lock.record.first then Queue.leave(lock, waiter) end
   return granted(Holders.grant(lock, waiter, waiter.ttl_ms, Holders.next_fence(lock.record)))
 end
@@ -69,7 +71,8 @@ local function wait(lock, request)
   if not request.waits then return busy(lock, 'held', waiter_count) end
   if Join.is_full(lock, waiter, request.max_waiters) then return busy(lock, 'full', waiter_count) end
   local position = Join.queue(lock, waiter)
-  -- A skipped waiter returning to the front may fit even though the waiter behind it doesn't.
+  -- A waiter that was skipped earlier may have just returned to the front. The lock may have room for it,
+  -- even if there was no room for the previous first waiter.
   if position == 1 and Holders.has_room(lock.record, waiter) then return take(lock, waiter) end
   lock.caller_position = position
   return busy(lock, 'queued', position)

@@ -1,8 +1,9 @@
 -- Tracks ended attempts so their late requests can't acquire the lock. The record lists the most recent
 -- attempts that held a lease. Each canceled attempt gets its own key for one minute.
 --
--- With key locking, a script can only access keys in KEYS, and a client only knows its own attempt's keys.
--- The record therefore also lists recently canceled attempts that other clients may still find in the queue.
+-- With key locking, a script can only access keys in KEYS, so one client's script can't read another
+-- client's cancellation key. It still needs to recognize canceled attempts in the queue, so the record also
+-- lists recently canceled attempts that may still be queued.
 local Clock = require('locks.clock')
 local Legacy = require('locks.legacy')
 local Lock = require('locks.lock')
@@ -26,7 +27,7 @@ end
 local function record_cancellation(record)
   -- If all earlier cancellations have expired, so has the legacy clients' cancellation set.
   if not has_cancellations(record) then record.has_cancelled_set = false end
-  -- Rounded up to a whole second: see legacy.lua.
+  -- Round up to a whole second. Any other value means that the legacy set is in use (legacy.lua).
   record.cancelled_until = math.ceil((Clock.now() + CANCELLED_MS) / 1000) * 1000
   return record.cancelled_until - Clock.now()
 end
@@ -69,9 +70,9 @@ local function is_cancelled_waiter(lock, attempt)
   return Legacy.is_cancelled(lock, attempt)
 end
 
--- Like Attempts.has_ended, but works for any waiter. Canceling removes a waiter from the queue, so this only
--- catches entries left by an interrupted script or by a second process with the same attempt ID. Any entry
--- it misses gets a reservation.
+-- Like Attempts.has_ended, but works for any waiter, not just the caller. Canceling normally removes a
+-- waiter from the queue, so this only catches entries left by an interrupted script or by a second process
+-- with the same attempt ID. If this check misses such an entry, the entry gets a reservation.
 function Attempts.has_waiter_ended(lock, waiter)
   if Lock.is_caller(lock, waiter) then return Attempts.has_ended(lock, waiter.attempt) end
   return had_lease(lock.record, waiter.attempt) or is_cancelled_waiter(lock, waiter.attempt)

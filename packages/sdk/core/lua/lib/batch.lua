@@ -8,8 +8,8 @@ local Text = require('locks.text')
 
 local Batch = {}
 
--- Lua rounds the largest Redis integers up to 2^63, which would be negative in a reply. This is the next
--- representable number below that.
+-- Lua rounds the largest Redis integers up to 2^63, which overflows to a negative number in a reply. Cap
+-- them at this value, the largest number below 2^63 that Lua can represent.
 local MAX_INTEGER = 2 ^ 63 - 1024
 
 local function keep_sign(reply)
