@@ -48,7 +48,7 @@ Durations take a unit, as in 500ms, 30s, 10m, or 1h30m.
 /**
  * Runs the CLI.
  *
- * @param onSignalled - Called with the signal that terminated it.
+ * @param onSignalled - If a signal ends the CLI, called with that signal.
  * @returns the exit code.
  */
 export async function run(
@@ -56,7 +56,8 @@ export async function run(
   version: string,
   onSignalled: (signal: NodeJS.Signals) => void = () => {},
 ): Promise<number> {
-  // Arguments after the first -- are never read as our options. Shells request completions with `complete -- words`.
+  // Arguments after the first -- are the user's command, not our options. The exception is `complete -- words`, which
+  // shells call to get tab completions.
   const at = argv[0] === "complete" ? -1 : argv.indexOf("--");
   const [own, command] = at < 0 ? [argv, undefined] : [argv.slice(0, at), argv.slice(at + 1)];
   let exitCode = 0;
@@ -67,7 +68,7 @@ export async function run(
     await program({ command, end, version }).parseAsync(own, { from: "user" });
     return exitCode;
   } catch (error) {
-    // The parser has printed the error. After --help and --version, the exit code is 0.
+    // Commander has already printed its message. It also throws after --help and --version, with exit code 0.
     if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : EXIT.usage;
     if (error instanceof Signalled) {
       onSignalled(error.signal);
@@ -95,7 +96,8 @@ function program(given: Given): Command {
     .configureOutput({ outputError: (text, write) => write(text.replace(/^error: /, "holdfast: ")) })
     .addHelpText("after", HELP);
   for (const add of COMMANDS) add(root, given);
-  // Without --, the user's command is parsed as our arguments. Report the missing -- rather than an unknown argument.
+  // If -- is missing, Commander would reject the user's command as unknown arguments. Let them through, so that we can
+  // report the missing -- instead.
   if (given.command === undefined)
     for (const command of root.commands)
       if (RUNNING.includes(command.name())) command.allowExcessArguments().allowUnknownOption();

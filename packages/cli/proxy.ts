@@ -10,8 +10,8 @@ export function proxyHint(): string {
 }
 
 /**
- * Routes requests through the proxy set in the environment, like curl and npm. Node's `fetch` ignores the proxy
- * unless explicitly enabled. Older Node versions don't support it, which {@link proxyHint} explains.
+ * Routes requests through the proxy set in the environment, like curl and npm. Node's `fetch` doesn't use that proxy by
+ * default. On older Node versions, this function can't enable it, and {@link proxyHint} tells the user so.
  *
  * @param direct - Always bypass the proxy for loopback addresses.
  */
@@ -27,7 +27,7 @@ export function useProxy(env: Readonly<NodeJS.ProcessEnv>, direct = false): void
   const [httpsProxy, httpProxy] = [env.https_proxy || env.HTTPS_PROXY, env.http_proxy || env.HTTP_PROXY].map(
     (url) => url && (url.includes("://") ? url : `http://${url}`),
   );
-  // A remote proxy can't reach our loopback addresses.
+  // Bypass a remote proxy for loopback addresses, which it can't reach. With `direct`, bypass a local proxy too.
   const bypassed =
     direct || !LOOPBACK.some((host) => (httpsProxy ?? httpProxy)?.includes(host)) ? LOOPBACK : [];
   try {

@@ -7,8 +7,8 @@ export function machineZone(schedule: string, dialect: string | undefined): stri
   if (/^\W*((CRON_)?TZ=|cron\()/i.test(schedule) || (dialect ?? "cron") !== "cron") return undefined;
   const { CRON_TZ, TZ = "" } = process.env;
   if (CRON_TZ) return CRON_TZ;
-  // Use the name as written, because the platform may resolve an abbreviation to a different zone. A path refers to a
-  // local file rather than a zone name.
+  // Prefer `TZ` as written, because `Intl` may resolve an abbreviation to a different zone. If `TZ` is a file path
+  // rather than a zone name, fall back to `Intl`.
   const named = TZ.replace(/^:/, "");
   if (named && !named.startsWith("/")) return named;
   const { timeZone } = Intl.DateTimeFormat().resolvedOptions();

@@ -2,7 +2,10 @@ import { findDatabase, findShort } from "@holdfast/sdk/internal";
 
 // The CLI keeps no list of database variables. It asks the SDK about each name, so the two can't disagree.
 
-/** A complete URL and token pair that includes this name. Empty if the name can't be half of a pair. */
+/**
+ * Builds a sample environment with the URL and token variables of the pair that `name` belongs to. Returns an empty
+ * object if `name` doesn't end in `_URL` or `_TOKEN`.
+ */
 function samplePair(name: string): object {
   const stem = /^(.*_)(?:URL|TOKEN)$/s.exec(name)?.[1];
   return stem === undefined ? {} : { [`${stem}URL`]: "https://sample.invalid", [`${stem}TOKEN`]: "sample" };

@@ -58,7 +58,10 @@ function readTemplate(path: string, packed = path): string {
   return readFileSync(file, "utf8");
 }
 
-/** The parts of the Worker's package.json that users need. Its own scripts work only in this repository. */
+/**
+ * Returns what the user's package.json needs. The Worker's own scripts aren't copied, because they work only in this
+ * repository.
+ */
 function wantedManifest(): Manifest {
   const { dependencies, devDependencies } = JSON.parse(readTemplate("package.json"));
   const { holdfast: _, ...libraries } = dependencies;

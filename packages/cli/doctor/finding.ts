@@ -56,7 +56,10 @@ export function classifyRefusal(error: string): "not-allowed" | "not-supported" 
   return "unknown";
 }
 
-/** Creates a finding that quotes a server error. `effect` describes the impact and is always appended to the advice. */
+/**
+ * Creates a finding that quotes a server error. `effect` describes the impact and is appended to the advice, except for
+ * a quota error.
+ */
 export function refused(
   namespace: string,
   severity: Severity,

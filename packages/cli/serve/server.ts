@@ -16,8 +16,8 @@ const GRACE_MS = 7000;
 /** Alerts are also checked at this interval, in case no requests arrive. */
 const LOOK_MS = 60_000;
 /**
- * How long shutdown waits for background work, such as leaving a queue. With no in-flight requests, the server stops
- * within a second.
+ * How long shutdown waits for background work, such as leaving a lock's queue. It's short so that a server with no
+ * in-flight requests stops within a second.
  */
 const SETTLE_MS = 600;
 
@@ -52,10 +52,10 @@ export interface RunningServer {
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
   const { host, port, variables, site, graceMs = GRACE_MS } = options;
   const stopping = new AbortController();
-  // Every waiting request adds a listener, which would trigger Node 20's warning.
+  // Every waiting request adds a listener to this signal. Remove the limit so that Node 20 doesn't warn about a leak.
   setMaxListeners(0, stopping.signal);
   const app = createApp(variables, site, stopping.signal);
-  /** Event streams must be closed explicitly. Their clients reconnect. */
+  /** Open event streams, tracked so that shutdown can close them. Their clients then reconnect. */
   const streams = new Set<ServerResponse>();
   const { keep, settled } = backgroundWork();
   const context = {
@@ -88,7 +88,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     server.close();
     stopping.abort();
     for (const stream of streams) stream.end();
-    // Keep-alive connections stay open after their last response, so close them repeatedly.
+    // A keep-alive connection stays open after its last response, so keep closing idle ones as requests finish.
     const sweep = setInterval(() => server.closeIdleConnections(), 20);
     await waitAtMost(graceMs, closed);
     clearInterval(sweep);

@@ -33,7 +33,7 @@ const value = (reply: Exclude<Reply, Error>, encoding: TextEncoding, top: boolea
   if (reply === null) return "null";
   if (Array.isArray(reply)) return `[${reply.map((item) => element(item, encoding)).join(",")}]`;
   if (typeof reply === "bigint") return String(reply);
-  // Clients decode every string except a top-level OK.
+  // Don't encode a top-level "OK", because it's the only string that clients don't base64-decode.
   if (top && reply.length === 2 && reply.toString() === "OK") return '"OK"';
   return string(reply, encoding);
 };

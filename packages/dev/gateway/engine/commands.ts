@@ -91,20 +91,20 @@ const NOT_AVAILABLE = new Set([
   "cluster", "debug", "migrate", "module", "replicaof", "shutdown", "slaveof",
 ]);
 
-/** Flagged as "blocking", but these only wait for replicas and return on their own. */
+/** These have the "blocking" flag but are allowed, because they only wait for replicas and return on their own. */
 const BOUNDED_WAITS = new Set(["wait", "waitaof"]);
 
-/** Harmless commands that lack the "readonly" flag because they don't read keys. */
+/** Harmless commands that read-only tokens can run. They lack the "readonly" flag only because they don't read keys. */
 const OPEN_TO_READERS = new Set(["command", "echo", "info", "ping", "script|exists", "time"]);
 
 /** Commands that read the whole database. Upstash does not allow them with read-only tokens. */
 const CLOSED_TO_READERS = new Set(["keys", "scan", "randomkey"]);
 
-/** For XREAD, blocking depends on the BLOCK option. */
+/** Whether the command would block. XREAD and XREADGROUP block only with the BLOCK option. */
 const blocks = (command: Command, flags: ReadonlySet<string> | undefined): boolean => {
   if (!flags?.has("blocking") || BOUNDED_WAITS.has(command.name)) return false;
   if (command.name !== "xread" && command.name !== "xreadgroup") return true;
-  // Only keys and IDs follow STREAMS, and a key can be named "block".
+  // Look for BLOCK only before STREAMS. The arguments after it are keys and IDs, and a key can be named "block".
   const words = command.args.map(word);
   const streams = words.indexOf("streams");
   return words.slice(1, streams === -1 ? undefined : streams).includes("block");

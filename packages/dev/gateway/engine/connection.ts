@@ -77,7 +77,7 @@ export class Connection implements CommandRunner {
       throw refused;
     } catch (cause) {
       const { message, code } = cause as NodeJS.ErrnoException;
-      // If the host has multiple addresses, the error has only a code.
+      // If the host has multiple addresses, the error's message is empty, so fall back to its code.
       throw new EngineUnavailableError(`the Redis server cannot be reached: ${message || code}`);
     }
   }
@@ -163,7 +163,8 @@ const openSocket = ({ protocol, hostname, port }: URL): Promise<Socket> =>
     );
     socket.setNoDelay(true);
     socket.setKeepAlive(true, CONNECT_TIMEOUT_MS);
-    // Pending commands report failures to callers. Without this listener, socket errors would crash the process.
+    // Keep this listener after connecting, or a socket error would crash the process. Callers learn of later failures
+    // when their pending commands reject.
     socket.on("error", reject);
     socket.once(protocol === "rediss:" ? "secureConnect" : "connect", () => {
       clearTimeout(deadline);

@@ -61,7 +61,7 @@ export class EmbeddedValkey {
   }
 
   async #stop(): Promise<void> {
-    // Also stop a server that's still starting.
+    // If the server is still starting, wait for it so that it can be stopped.
     await this.#url?.catch(() => {});
     this.#url = undefined;
     await this.#server?.stop();

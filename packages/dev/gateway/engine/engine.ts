@@ -50,7 +50,7 @@ export class Engine implements CommandEngine {
     });
   }
 
-  /** The engine's origin, in human-readable form. */
+  /** Describes where the engine comes from: the embedded server's name, or the host in `redisUrl`. */
   get origin(): string {
     return this.#embedded?.name ?? `at ${new URL(this.#options.redisUrl as string).host}`;
   }
@@ -144,7 +144,8 @@ export class Engine implements CommandEngine {
   /** Handles a reply timeout. Either the command blocks (WAIT) or the engine is stuck. */
   async #silent(connection: Connection): Promise<void> {
     connection.close();
-    // A script in an infinite loop blocks the engine. Only an embedded engine can be killed.
+    // If the engine doesn't respond to PING either, it's stuck, for example in a script's infinite loop. Restart it,
+    // which is only possible for an embedded engine.
     if (!this.#embedded || this.#closed || (await this.#answers())) return;
     if (!this.#closed) await this.restart().catch(() => {});
   }

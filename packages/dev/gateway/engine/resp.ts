@@ -111,6 +111,6 @@ export const encodeCommands = (commands: readonly (readonly Argument[])[]): Buff
     }
   }
   chunks.push(Buffer.from(text));
-  // Most commands contain only strings.
+  // Skip the copy if there's only one chunk, which is the usual case because most commands contain only strings.
   return chunks.length === 1 ? (chunks[0] as Buffer) : Buffer.concat(chunks);
 };

@@ -1,6 +1,9 @@
 import { startTestGateway, untilBusy } from "../test-client.ts";
 
-/** A gateway process for tests to kill. It either reports Ctrl-C or blocks its engine forever. */
+/**
+ * A gateway process for tests to kill. With `CATCHES_CTRL_C`, it survives Ctrl-C and reports it to the test. Otherwise,
+ * it blocks its engine with an infinite loop.
+ */
 const gateway = await startTestGateway(JSON.parse(process.env.OWN_ENGINE ?? "{}"));
 if (process.env.CATCHES_CTRL_C) {
   // Give the engine time to exit if it also received the signal.

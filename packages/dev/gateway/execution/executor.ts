@@ -6,7 +6,7 @@ import type { Reply } from "../reply.ts";
 import { type FindScriptFault, ScriptDisturber } from "../scripts/disturber.ts";
 import { KeyLocking, type KeyLockingOptions, type Prepared } from "../scripts/key-locking.ts";
 
-/** Valkey omits the second sentence, but clients compare the whole message. */
+/** Redis's full NOSCRIPT error. Valkey omits "Please use EVAL.", but clients compare the whole message. */
 const NO_SCRIPT = new Error("NOSCRIPT No matching script. Please use EVAL.");
 
 /** Converts the engine's reply for the client. */
@@ -56,8 +56,8 @@ export class Executor {
       return replies;
     };
     if (!commands.some(waitsForReplicas)) return sendAll(await this.#engine.shared());
-    // Use a dedicated connection, because WAIT would block other requests. WAIT only covers writes its connection has
-    // seen, so send a PING first.
+    // Use a dedicated connection, because WAIT would block other requests on the shared one. WAIT only covers writes
+    // made up to its connection's last command, so send a PING first to include earlier writes from other connections.
     return this.#engine.isolated(async (connection) => {
       void this.#engine.own(connection, ["PING"]).catch(() => {});
       return sendAll(connection);

@@ -200,7 +200,11 @@ export class Faults implements FaultControl {
     return true;
   }
 
-  /** @param used - Whether it counts toward the fault's `times`. */
+  /**
+   * Ends a use of the fault that `#begin` reserved.
+   *
+   * @param used - Whether this use counts toward the fault's `times`. If not, the fault gets it back.
+   */
   #end(armed: Armed, used = false, hit = false): void {
     armed.running--;
     if (!used) armed.left++;

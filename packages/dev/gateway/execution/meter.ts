@@ -45,7 +45,10 @@ export class Meter {
     Object.assign(this.used, NOTHING);
   }
 
-  /** Adds the commands since the last reading. Readings are serialized to avoid double counting. */
+  /**
+   * Adds the commands run since the last reading to `billedCommands`. Readings run one at a time to avoid double
+   * counting.
+   */
   look(): Promise<void> {
     this.#looking = this.#looking.catch(() => {}).then(() => this.#look());
     return this.#looking;
@@ -58,7 +61,8 @@ export class Meter {
       if (reply instanceof Error && NEVER_RAN.test(reply.message)) this.#engine.ownCalls--;
       return reply;
     }
-    // Read the statistics before and after in one transaction to exclude other clients' calls.
+    // Count the script's calls by reading the statistics before and after it. One transaction covers all three steps,
+    // so other clients' calls aren't counted.
     return this.#engine.isolated(async (connection) => {
       const opened = this.#engine.own(connection, ["MULTI"]);
       const queued = [STATS_COMMAND, args, STATS_COMMAND].map((command) => connection.send(command));
@@ -75,7 +79,8 @@ export class Meter {
 
   async #look(): Promise<void> {
     const connection = await this.#engine.shared();
-    // The engine counts a command after it runs, so this INFO appears in the next reading.
+    // Read `ownCalls` before sending INFO. The engine counts a command after it runs, so this INFO isn't included in
+    // its own reply and belongs to the next reading.
     const own = this.#engine.ownCalls;
     const reply = await this.#engine.own(connection, STATS_COMMAND);
     if (reply instanceof Error) throw new Error(`the Redis server rejected INFO: ${reply.message}`);
@@ -94,7 +99,7 @@ interface CommandStats {
   calls: ReadonlyMap<string, number>;
 }
 
-/** Before version 7, INFO accepts only one section or "all". */
+/** Requests "all" because we need multiple sections, and before version 7, INFO accepts only one section name. */
 const STATS_COMMAND: readonly string[] = ["INFO", "all"];
 
 const NO_STATS: CommandStats = { runId: "", luaReadsConfig: false, calls: new Map() };

@@ -51,8 +51,8 @@ export const createApp = (parts: Parts): RequestListener => {
       return failure(error);
     });
     if (!answer) return;
-    // Yield so subscribers get a message before its publisher gets the HTTP response. The engine sends the message on
-    // the subscriber's connection right after it replies to PUBLISH.
+    // Yield to the event loop so that subscribers get a published message before the publisher gets this response. The
+    // engine sends the message to subscribers just after it replies to PUBLISH, so it may not have arrived yet.
     for (let turns = 2; turns > 0 && faults.streams > 0; turns--) await nextTurn();
     meter.used.bytesOut += Buffer.byteLength(answer.body);
     if (faults.replyMs > 0) await delay(faults.replyMs, undefined, { signal: closing });

@@ -14,7 +14,7 @@ const argument = (value: unknown): string => {
       return String(value);
     default:
       if (isLosslessNumber(value)) return value.toString();
-      // Clients send null as the string "null", and undefined as a JSON null.
+      // Clients send null as the string "null", and undefined as a JSON null. Treat both as "null".
       if (value === null) return "null";
       throw new RequestProblem(
         "ERR failed to parse command: arguments must be strings, numbers, or booleans",
@@ -55,8 +55,8 @@ const commandsFromBody = (body: Argument): Command[] => {
 const LARGEST_DISCARDED_BYTES = 64 * 1_048_576;
 
 /**
- * Reads a request body. An oversized body is drained and discarded, because clients only read the response after
- * sending everything. Otherwise, they would report a broken connection and retry.
+ * Reads a request body. An oversized body is still read to the end and discarded, because clients only read the
+ * response after sending everything. If we stopped reading, they would report a broken connection and retry.
  *
  * @throws RequestProblem 400 with the limit in its message.
  */
@@ -77,7 +77,7 @@ export const readBody = (incoming: IncomingMessage, maxBytes: number): Promise<B
         reject(new RequestProblem(`ERR max request size exceeded. ${sizes}`));
       }
     });
-    // A client that disconnects gets no response, so this error is never sent.
+    // Stop waiting if the client disconnects mid-body. The error is never sent, because the client is gone.
     incoming.once("close", () => {
       if (!incoming.readableEnded) reject(new RequestProblem("ERR the request body was truncated"));
     });

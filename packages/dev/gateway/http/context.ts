@@ -97,7 +97,10 @@ export const destroy = ({ incoming }: Call): undefined => {
   return undefined;
 };
 
-/** An `undefined` answer means the response was sent another way or the connection was dropped. */
+/**
+ * Implements the fault operations for an HTTP request. An `undefined` result means that there's nothing left to send:
+ * the response was already sent, or the connection was dropped.
+ */
 export const httpWire = (call: Call, { closing, engine }: Parts): Wire<Answer | undefined> => ({
   flushScripts: async () => engine.own(await engine.shared(), ["SCRIPT", "FLUSH"]),
   async pause(ms) {

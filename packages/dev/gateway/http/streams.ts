@@ -16,7 +16,7 @@ const EVENT_STREAM = {
   "x-accel-buffering": "no",
 };
 
-/** By default, curl and fetch accept any content type. */
+/** Whether the client accepts an event stream. Wildcards count, because curl and fetch accept any type by default. */
 const acceptsEvents = (accept: string | undefined): boolean =>
   accept === undefined || /text\/event-stream|text\/\*|\*\/\*/i.test(accept);
 
@@ -75,9 +75,9 @@ export const serveStream = async (
 };
 
 /**
- * Formats one event. Upstash's client reads only a payload's first line. Later lines omit the space after the colon so
- * that client ignores them instead of treating them as separate messages. Standards-compliant clients get the whole
- * payload.
+ * Formats one event. Upstash's client would treat every `data: ` line as a separate message. So in a multiline payload,
+ * lines after the first omit the space after the colon, and that client ignores them. Standards-compliant clients get
+ * the whole payload.
  */
 const event = (data: string): string => {
   const [first, ...others] = data.split("\n");
@@ -99,9 +99,10 @@ const LARGEST_BACKLOG_BYTES = 32 * 1_048_576;
 
 /**
  * Opens a dedicated engine connection and converts its messages to server-sent events. Resolves after the engine
- * confirms, so no message published after the response headers is missed.
+ * confirms the command, so no message published after the response headers is missed.
  *
- * @param breakOff - Drops the client's connection. Ending a slow client's stream normally would hide the lost messages.
+ * @param breakOff - Drops the client's connection. It's used when a client falls too far behind, because ending the
+ * stream normally would hide that messages were lost.
  * @returns The event stream. It ends when the engine connection closes, and destroying it closes that connection.
  * @throws EngineUnavailableError
  */

@@ -29,8 +29,9 @@ const NO_CHANNEL = "ERR The user executing the script can't publish to the chann
 const SHEBANG = /^#!.*\n/;
 
 /**
- * Injects faults into a script. Writes made before a stop are kept, and neither `pcall` nor `redis.pcall` can catch the
- * stop. The call count can only be returned in the reply, so parse it with {@link readOutcome}.
+ * Rewrites a script to inject faults. If the script is stopped, its earlier writes are kept, and neither `pcall` nor
+ * `redis.pcall` can catch the stop. The rewritten script wraps its reply to include the call count, so unwrap it with
+ * {@link readOutcome}.
  *
  * @param server - Whether the engine also exposes the API as `server`, as Valkey does.
  */
@@ -56,8 +57,8 @@ export const readOutcome = <R>(
   };
 };
 
-// In Redis, `pcall` converts a failed command's error table to a string, which the engine would then prefix with "ERR".
-// `xpcall` leaves the table intact.
+// The script's body runs under `xpcall`, which leaves a failed command's error table intact. Redis's `pcall` would
+// convert the table to a string, which the engine would then prefix with "ERR".
 const prologue = ({ afterCalls, refusesPublish }: Disturbance, server: boolean): string => `
 return (function()
   local engine, globals, catch, xcatch = redis, _G, pcall, xpcall

@@ -57,8 +57,8 @@ export class ScriptDisturber {
   }
 
   /**
-   * Returns the source if the engine has the script. If the client sent the source, loads it without faults first, so
-   * the client can still call it by digest after a "stop-script" fault.
+   * Returns the script's source if the engine has the script. If the client sent the source, first loads the fault-free
+   * version into the engine, so the client can still call it by digest after a "stop-script" fault.
    */
   async #known(connection: CommandRunner, { args, source }: Prepared): Promise<Argument | undefined> {
     if (source !== undefined) {

@@ -20,7 +20,7 @@ export interface Prepared {
 
 /** Controls which keys scripts can access. */
 export interface KeyLockingOptions {
-  /** Also restricts unflagged scripts to their keys, like Upstash's database setting. */
+  /** Restricts scripts to their keys even without the `allow-key-locking` flag, like Upstash's database setting. */
   strictKeyLocking: boolean;
   /** Rejects undeclared keys even if they share a hash tag with a key in KEYS. Default: true. */
   declaredKeysOnly?: boolean;
@@ -91,12 +91,13 @@ export class KeyLocking {
     const words = given.split(/[ \t]+/).filter(Boolean);
     const flags = new Set(words.flatMap((word) => /^flags=(.*)/.exec(word)?.[1]?.split(",") ?? []));
     const flagged = flags.delete("allow-key-locking");
-    // Upstash accepts `name=` in EVAL, but engines only allow it for functions. The engine validates unknown options.
+    // Drop `name=`, which Upstash accepts in EVAL but engines only allow for functions. Keep unknown options for the
+    // engine to validate.
     const kept = words.filter((word) => !/^(flags|name)=/.test(word));
     if (flags.size > 0) kept.push(`flags=${[...flags].join(",")}`);
     const shebang = ["#!lua", ...kept].join(" ");
     if (!flagged && !this.#strict) return `${shebang}\n${body}`;
-    // If the line contained only the flag, replace it with the checks.
+    // If `allow-key-locking` was the only option, replace the whole shebang line with the key checks.
     return flagged && kept.length === 0
       ? `${this.#prologue(body)}\n${body}`
       : `${shebang}\n${this.#held(body)}`;

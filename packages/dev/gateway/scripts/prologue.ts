@@ -47,9 +47,9 @@ const listSpecs = (table: CommandTable): ReadonlyMap<string, string> => {
 const FIRST_ARGUMENT = "i,1,,r,0,1,0";
 
 /**
- * Returns Lua table fields for the commands named in the script. Each value is a key specification, 1 for
- * `FIRST_ARGUMENT`, or false if there are no keys. This avoids searching the full list, which takes longer than most
- * scripts. Names built at runtime fall back to that list.
+ * Builds a small Lua lookup table of the commands whose names appear in the script. Each value is a key specification,
+ * 1 for `FIRST_ARGUMENT`, or false if the command has no keys. Without this table, the key check would search the list
+ * of all commands, which takes longer than most scripts. Command names built at runtime still use that list.
  */
 const namedIn = (source: string, table: CommandTable, specs: ReadonlyMap<string, string>): string => {
   const fields: string[] = [];

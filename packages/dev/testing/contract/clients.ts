@@ -80,7 +80,7 @@ export function enqueueBy(untilWaiting: ContractClients["untilWaiting"]): Contra
 
 /**
  * Wraps a store so it stops responding after `die()`, as if its process were killed. `die()` waits for in-flight
- * requests, because a final poll could still claim a lock.
+ * requests, because a poll that's already been sent could still acquire a lock.
  */
 export function killable(store: Store): { readonly store: Store; die(): Promise<void> } {
   let dead = false;
