@@ -41,7 +41,8 @@ export function resolveLocks<Locks extends Mutexes>(
   if (typeof given.run === "function") return create(className, { store: source as Store });
   const { baseUrl, headers } = given.client ?? {};
   const token = /^Bearer (.+)$/.exec(headers?.authorization ?? "")?.[1];
-  // A client without credentials, as in a build, has an empty URL and the token "undefined".
+  // An `@upstash/redis` client created without credentials (during a build, for example) has an empty URL and the
+  // literal token "undefined". Treat that token as missing.
   if (typeof given.pipeline === "function" && baseUrl !== undefined)
     return create(className, {
       store: restStore({ url: baseUrl, token: token === "undefined" ? "" : token }),
@@ -83,7 +84,8 @@ export async function tryThenWait(
   try {
     return await acquire(waitMs);
   } catch (error) {
-    // The last request may have failed only because the wait ended. Report the busy lock instead.
+    // `unavailable` may only mean that the wait ended during the last request. If the wait is over, throw the first
+    // try's error, which says that the lock is busy.
     const cutShort = hasCode(error, "unavailable") && systemClock.now() - started >= waitMs;
     throw cutShort ? busy : error;
   }

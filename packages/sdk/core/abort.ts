@@ -106,9 +106,10 @@ export function guardSignal(signal: AbortSignal, check: () => void): AbortSignal
   for (const name of ["aborted", "reason"] as const) {
     const own = Object.getOwnPropertyDescriptor(signal, name);
     // Before compatibility date 2022-01-31, a Worker's signal holds its state in plain properties, which can't be
-    // wrapped. Nothing is lost there, because a deployed Worker's clock doesn't advance during a computation.
+    // wrapped. Skipping them is safe: a deployed Worker's clock doesn't advance during a computation, so `check`
+    // wouldn't see an expiration anyway.
     if (own && !own.get) continue;
-    // Older workerd versions throw if the prototype's descriptor is read.
+    // Use `Reflect.get`, because older workerd versions throw if the prototype's descriptor is read.
     const inherited = () => Reflect.get(Object.getPrototypeOf(signal), name, signal);
     members[name] = { configurable: true, get: checked(own?.get ?? inherited) };
   }

@@ -5,10 +5,11 @@ import { warnOnce } from "./warn.ts";
 type WaitUntil = (work: Promise<unknown>) => void;
 
 /**
- * Accepts an unawaited promise. On platforms with `waitUntil`, the process stays alive until it settles. Rejections are
- * ignored.
+ * Accepts an unawaited promise. On platforms with `waitUntil`, the process stays alive until the promise settles.
+ * Rejections are ignored.
  *
- * `endsWithCall` marks work that usually finishes with its call or lease, so awaiting those leaves nothing pending.
+ * Set `endsWithCall` if the work usually finishes by the time its call or lease ends. Such work doesn't trigger the
+ * Lambda warning.
  */
 export type Background = (work: Promise<unknown>, options?: { readonly endsWithCall: true }) => void;
 
@@ -36,7 +37,8 @@ export function canWorkInBackground(waitUntil: WaitUntil | undefined): boolean {
 }
 
 /**
- * Avoids recommending the `cloudflare:workers` export, which wrangler 3 lacks and code shared with Node can't import.
+ * Advice for Workers without `waitUntil`. It doesn't suggest importing `waitUntil` from `cloudflare:workers`, because
+ * wrangler 3 lacks that export and code shared with Node can't import it.
  */
 export const WORKER_WAIT_UNTIL_HINT =
   "with waitUntil: (work) => ctx.waitUntil(work), where ctx is the Worker handler's third argument";
@@ -61,7 +63,9 @@ function lambdaWarning(apiName: string): string {
   );
 }
 
-/** The compatibility classes have no `waitUntil` option. */
+/**
+ * Says where to pass `waitUntil`. The compatibility classes have no such option, so they need a lock client that does.
+ */
 function waitUntilAdvice(apiName: string, otherOptions: string): string {
   const isClass = /^[A-Z]/.test(apiName);
   return isClass

@@ -37,7 +37,10 @@ function rejectOldRuntime(): never {
 const platformNow = globalThis.performance?.now;
 const platformWall = Date.now;
 
-/** Reads the wall clock for measuring elapsed time. A test that mocks only `Date` shouldn't cause leases to expire. */
+/**
+ * Reads the wall clock for measuring elapsed time. If a test mocks `Date` but not `performance`, this uses the real
+ * `Date.now`, so the mocked date doesn't make leases expire.
+ */
 function wallTime(clock: Clock): number {
   const readsDate = clock.wall === systemClock.wall;
   return readsDate && performance.now === platformNow ? platformWall() : clock.wall();
@@ -155,9 +158,9 @@ export function minusDrift(ms: number): number {
 }
 
 /**
- * How long a holder can rely on a lease with `remainingMs` left on the server, measured from just before the request
- * was sent. The server read its clock later, so the lease actually expires later. As in Redlock: validity = TTL −
- * elapsed − drift.
+ * How long a holder can rely on a lease that the server says has `remainingMs` left. Count this time from just before
+ * the request was sent. That's safe because the server read its clock after that point, so the lease really expires
+ * later. As in Redlock: validity = TTL − elapsed − drift.
  */
 export function reliableMs(remainingMs: number): number {
   return minusDrift(remainingMs) - ROUNDING_MS;

@@ -111,8 +111,8 @@ export class Lock {
       this.#lease = await withRetries(() => tryThenWait(acquire, waitMs));
     } catch (error) {
       if (!hasCode(error, "timeout")) throw error;
-      // Matches the original. If callers share this instance, an unsuccessful caller's `release` must not end the
-      // holder's lease.
+      // Forget the lease, as the original does. If callers share this instance, a caller that failed to acquire the
+      // lock could otherwise release the holder's lease.
       this.#lease = undefined;
       return false;
     }
@@ -155,7 +155,8 @@ export class Lock {
 
   /** Checks with the database whether this object holds the lock. */
   async getStatus(): Promise<LockStatus> {
-    // Extending the lease to its remaining time does not change it, and succeeds only if it is held.
+    // To check the lease, extend it to the time it already has left. That changes nothing, and it only succeeds if the
+    // lease is held.
     const held = this.#lease && (await extendTo(this.#lease, this.#lease.remainingMs()));
     return held ? "ACQUIRED" : "FREE";
   }

@@ -13,8 +13,9 @@ interface Release {
 }
 
 /**
- * Tracks releases that callers don't await. The client's next call on the same lock waits for the release, so it can't
- * arrive first and find the lock busy. It waits no longer than the original caller would have.
+ * Tracks releases that callers don't await. The client's next call on the same lock waits for the pending release.
+ * Otherwise, that call could reach the store first and find the lock busy. The wait is limited to `RELEASE_WAIT_MS`,
+ * like an awaited release.
  */
 export class BackgroundReleases {
   readonly #clock: Clock;
@@ -25,7 +26,8 @@ export class BackgroundReleases {
   }
 
   start(lease: Lease): void {
-    // Don't chain releases: in a Worker, this request could end before the earlier release finishes.
+    // Start now instead of waiting for an earlier release of this lock. In a Worker, the current request could end
+    // before that earlier release finishes.
     const remove = () => this.#remove(release);
     const { name } = lease;
     const release: Release = {
@@ -49,7 +51,8 @@ export class BackgroundReleases {
         this.#byName.get(release.name)?.has(release) && clock.now() - release.startedAt < RELEASE_WAIT_MS;
       while (releases.some(isPending)) await sleep(clock, POLL_MS, signal);
     } else await raceTimeout(clock, RELEASE_WAIT_MS, Promise.all(releases.map(({ ended }) => ended)), signal);
-    // A Worker may have dropped a release when its request ended.
+    // Forget these releases even if they haven't finished. If a Worker dropped one when its request ended, it would
+    // never remove itself.
     for (const release of releases) this.#remove(release);
   }
 

@@ -2,17 +2,24 @@ import { onAbort } from "../abort.ts";
 import { backgroundTimer, sleep, systemClock } from "../clock.ts";
 import { ChunkQueue, sizeOf } from "./chunk-queue.ts";
 
-/** How far to read ahead. A shorter body finishes even if nobody reads it; a longer one moves at its reader's pace. */
+/**
+ * How far to read ahead of the body's reader. A source shorter than this finishes even if nobody reads the body. A
+ * longer source has to wait for the reader.
+ */
 const AHEAD_BYTES = 1_048_576;
 /**
- * After this long without a reader, buffer up to `EXTRA_BYTES` more so the source can finish and release the lock.
- * Next.js neither reads nor cancels the response to a disconnected client. A reader that's merely late loses nothing.
+ * If the body has no reader after this long, buffer up to `EXTRA_BYTES` more so the source can finish and the lock can
+ * be released. This is needed because Next.js neither reads nor cancels the response when its client has disconnected.
+ * A reader that's merely late still gets the whole body.
  */
 const UNREAD_MS = 10_000;
 const EXTRA_BYTES = 32 * AHEAD_BYTES;
 /** Roughly the memory that a chunk needs in addition to its content. */
 const CHUNK_OVERHEAD_BYTES = 128;
-/** Without a reader to slow it down, a source that's always ready would starve all timers, including lease renewal. */
+/**
+ * When there's no reader, yield to the event loop after this many chunks. Otherwise, a source that's always ready would
+ * starve all timers, including lease renewal.
+ */
 const CHUNKS_BETWEEN_PAUSES = 64;
 
 export interface RelayOptions {
@@ -40,7 +47,10 @@ export class BodyRelay {
   #isReaderWaiting = false;
   #wake = () => {};
   #missingBytes: number;
-  /** The chunk that completes the Content-Length. To an HTTP client, it's the end of the body. */
+  /**
+   * The chunk that completes the Content-Length. It's held back, because an HTTP client treats it as the end of the
+   * body.
+   */
   #lastChunk: Uint8Array | undefined;
 
   constructor(source: ReadableStream<Uint8Array>, headers: Headers, options: RelayOptions) {
@@ -63,7 +73,11 @@ export class BodyRelay {
     );
   }
 
-  /** Reads the source to its end. @throws The source's error, or the reason of `stop`, which cancels the source. */
+  /**
+   * Reads the source to its end. Aborting `stop` cancels the source.
+   *
+   * @throws The source's error, or the abort reason of `stop`.
+   */
   async readSource(stop: AbortSignal): Promise<void> {
     const { signal, onChunk } = this.#options;
     const cancelSource = () => {
@@ -121,7 +135,8 @@ export class BodyRelay {
 
   #pass(chunk: Uint8Array): void {
     if (this.#lastChunk && chunk.byteLength === 0) return;
-    // A body that `fetch` has decompressed can be longer than its Content-Length.
+    // If a chunk was held back as the last one, it wasn't the last after all, so send it now. A body that `fetch` has
+    // decompressed can be longer than its Content-Length.
     this.#passLastChunk();
     this.#missingBytes -= chunk.byteLength;
     if (this.#missingBytes === 0) this.#lastChunk = chunk;
@@ -135,7 +150,7 @@ export class BodyRelay {
 
   #send(chunk: Uint8Array): void {
     const isWanted = this.#isReaderWaiting;
-    // `enqueue` may call `pull`, which sets this again.
+    // Clear the flag before `enqueue`, which may call `pull` and set it again.
     this.#isReaderWaiting = false;
     if (isWanted) this.#output?.enqueue(chunk);
     else if (this.#output) this.#unread.push(chunk);

@@ -7,8 +7,8 @@ type Shutdown = (until: AbortSignal | undefined) => Promise<void>;
 
 /** Creates a client's public `close`, which rejects without closing anything if `until` isn't a signal. */
 export function publicClose(shutdown: Shutdown): (options?: unknown) => Promise<void> {
-  // As a listener, `close` can receive any argument. The default value and `bind` hide the parameter, which test
-  // runners would mistake for `done` or fixtures.
+  // `close` may be passed directly as an event listener or test hook, so it accepts any argument. The default value and
+  // `bind` hide the parameter from test runners, which would mistake it for `done` or fixtures.
   const close = async (options: unknown = {}) => shutdown(checkSignal(Object(options).until, "until"));
   return close.bind(undefined);
 }
@@ -27,7 +27,7 @@ export class Closing {
   constructor(createError: () => HoldfastError, shutdown: Shutdown) {
     this.#createError = createError;
     this.#shutdown = shutdown;
-    // Keeps one listener on the signal, instead of adding and removing it for each call.
+    // This no-op keeps `onAbort`'s shared listener attached, so it isn't added and removed for each call.
     onAbort(this.signal, () => {});
   }
 

@@ -58,7 +58,7 @@ export interface ClientContext<Commands extends LeaseCommands = LeaseCommands> {
   readonly closing: Closing;
   readonly releases: BackgroundReleases;
   canWorkInBackground(): boolean;
-  /** In a Worker, each request has its own streams and timers. */
+  /** The context for waiting and renewing. In a Worker, each request gets its own, with separate streams and timers. */
   readonly current: WaitContext<Commands>;
 }
 
@@ -82,7 +82,8 @@ export function createContext<Commands extends LeaseCommands>(
   const emit = emitter(onEvent);
   const commands = typeof commandsOrFactory === "function" ? commandsOrFactory(emit) : commandsOrFactory;
   const background = createBackground(apiName, waitUntil);
-  // Shared work runs in the async context where the client was created. Workers need one context per request.
+  // Work that's shared between calls runs in the async context where the client was created. In a Worker, that context
+  // is captured below instead, once per request.
   const ownContext = isWorkerd() ? undefined : captureContext();
   const current = perRequest((): WaitContext<Commands> => {
     warnWithoutWaitUntil(apiName, waitUntil);

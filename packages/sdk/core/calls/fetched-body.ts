@@ -4,8 +4,8 @@ import { isWorkerd } from "../request-scope.ts";
 
 // `fetch` decompresses a body but keeps its Content-Encoding and Content-Length, so a copy of the response would be
 // unreadable. Which encodings it decodes depends on the runtime, its version, and the request: Deno skips range
-// requests, and Bun has `decompress: false`. The response doesn't say, so we look at the body and remove the headers
-// only if it contradicts them.
+// requests, and Bun has `decompress: false`. Nothing on the response says whether it was decoded. So we inspect the
+// body and remove those headers only if the body doesn't match them.
 
 type Body = ReadableStream<Uint8Array<ArrayBuffer>>;
 
@@ -89,7 +89,7 @@ async function isDecoded(
   return length <= INSPECT_BYTES && hasOtherLength(reader, length - start.length);
 }
 
-/** Compressed data is practically never valid UTF-8. */
+/** Checks for valid UTF-8. That implies a decoded body, because compressed data is practically never valid UTF-8. */
 function isText(bytes: Uint8Array): boolean {
   try {
     new TextDecoder("utf-8", { fatal: true }).decode(bytes, { stream: true });

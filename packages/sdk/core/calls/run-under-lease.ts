@@ -26,7 +26,8 @@ export function parseRelease(context: ClientContext, value: unknown): ReleaseMod
  */
 export async function runToCompletion<T>(context: ClientContext, call: () => Promise<T>): Promise<T> {
   let end = () => {};
-  // Don't pass `call`'s own promise, because async stack traces only follow promises that nothing else awaits.
+  // Give `background` a separate promise instead of the one `call` returns. Async stack traces only follow promises
+  // that nothing else awaits.
   context.current.manager.background(
     new Promise<void>((resolve) => {
       end = resolve;
@@ -50,16 +51,18 @@ export async function runUnderLease<T>(
   const outer = outermost(lease);
   // Keep a Node process alive, since `fn` may be waiting only on `lease.signal`.
   const letExit = keepAlive(outer);
-  // `beginWork` doesn't count a nested lease's callback, which ends without a release.
+  // Count a nested lease's callback as open work on the outer lease, so `close()` waits for it. `beginWork` doesn't
+  // count it, because a nested lease ends without a release.
   const nestedWork = outer === lease ? 0 : 1;
   outer.leaseState.openWork += nestedWork;
   let isAwaited = release !== "background";
   try {
-    // This also covers nested leases, which aren't extended.
+    // Check here, because `beginWork` doesn't check or extend nested leases.
     outer.checkHeld();
     return await beginWork(lease, () => fn(lease));
   } catch (error) {
-    // Await the release, because an uncaught error would terminate the process before it finishes.
+    // After an error, await the release even in background mode. If nothing catches the error, the process would exit
+    // before the release finishes.
     isAwaited = true;
     throw restoreAbortReason(error, lease.signal);
   } finally {

@@ -7,18 +7,22 @@ import type { LeaseManager } from "../lease/manager.ts";
 import { releaseLater } from "../lease/release.ts";
 import { FINISHED_WAIT_MS } from "../store/retry.ts";
 
-// How `close()` handles each lease. The deadline is when `until` aborts, or after FINISH_MS if `until` isn't set.
+// How `close()` handles each lease. The deadline is when `until` aborts, or after FINISH_MS if `until` isn't set. A
+// follower is a `once` call or job that was given the lease's signal.
 //
 //   Running under the lease              Signal aborts      Released no later than
 //   nothing we can detect                immediately        immediately
 //   a callback, as in `request`          immediately        the deadline
-//   a run that follows its signal        immediately        the deadline
+//   a follower                           immediately        the deadline
 //   a callback whose result is stored    at the deadline    CLEAN_UP_MS after the deadline
 //
 // These rules are documented in docs/guides/locks.md and must not change. Work that doesn't fit them needs a later
 // `until`.
 
-/** Platforms kill a process seconds after asking it to stop (5 seconds on Deno Deploy). */
+/**
+ * The default time for work to finish. Platforms kill a process seconds after asking it to stop (5 seconds on Deno
+ * Deploy).
+ */
 const FINISH_MS = 4000;
 const CLEAN_UP_MS = 500;
 const POLL_MS = 10;
@@ -44,7 +48,8 @@ export async function shutdown(manager: LeaseManager, until: AbortSignal | undef
   const finishBy = closeDeadline(clock, until);
   const releaseBy = await endLeases(clock, finishBy, manager.leases, (lease) => releaseLater(manager, lease));
   manager.renewer.stopAll();
-  // Cleanup after failed or canceled calls gets less time and never throws, because those calls didn't return a lease.
+  // Also wait for cleanup after failed or canceled calls. Those calls didn't return a lease, so their cleanup gets less
+  // time, and `close()` doesn't throw if it's unfinished.
   const isCleaningUp = () => manager.cleanUp.size > 0 && clock.now() < started + FINISHED_WAIT_MS;
   await waitWhile(clock, releaseBy, () => manager.openReleases > 0 || isCleaningUp());
   if (manager.openReleases > 0)
@@ -74,7 +79,8 @@ export async function endLeases(
     for (const lease of [...leases]) {
       if (isTimeUp) lease.abortFollowers();
       if (isLeftToAdopter(lease) && !shouldKeep(lease)) continue;
-      // Abort before calling `shouldKeep` below, because only aborting reveals whether a run follows the signal.
+      // Abort the signal before calling `shouldKeep` below. A `once` call or job that uses this signal only adds itself
+      // to `lease.followers` when the signal aborts.
       if (isTimeUp || !lease.storesResult) lease.askToStop();
       if (shouldKeep(lease)) {
         keptAny = true;
@@ -89,8 +95,8 @@ export async function endLeases(
 
   const letFinish = () =>
     releaseExcept((lease) => lease.openWork > 0 || lease.followers.size > 0, { isTimeUp: false });
-  // Closing an earlier client may have exhausted `until`, so the deadline can pass before a callback is even asked to
-  // stop. Such a callback still gets CLEAN_UP_MS.
+  // If clients are closed in sequence with the same `until`, the deadline may have passed before this client asks its
+  // callbacks to stop. Those callbacks still get CLEAN_UP_MS.
   const cleansUp = (lease: LeaseState) =>
     lease.storesResult || (lease.openWork > 0 && clock.now() < started + CLEAN_UP_MS);
   const letCleanUp = () => releaseExcept((lease) => cleansUp(lease) || isWriting(lease), { isTimeUp: true });
@@ -110,8 +116,8 @@ export async function waitWhile(clock: Clock, end: GetDeadline, condition: () =>
 }
 
 /**
- * Serializing a lease normally hands it over. A lease that ends by storing a result is never handed over, because it's
- * only serialized for logging.
+ * Whether the lease was serialized for someone else to adopt. That doesn't apply to a lease whose callback's result
+ * will be stored, because such a lease is only serialized for logging.
  */
 function isLeftToAdopter(lease: LeaseState): boolean {
   return lease.isHandedOver && !lease.storesResult;

@@ -22,8 +22,8 @@ export interface LeaseWithWork<T> {
 }
 
 /**
- * Ends the call like any definite rejection: the attempt is canceled only if an earlier request may have left state
- * behind.
+ * Stops the acquisition when the work got its result without the lock. It's handled like any other definite rejection,
+ * so the attempt is canceled only if an earlier request may have left state behind.
  */
 class SkippedError extends HoldfastError {
   constructor() {
@@ -72,7 +72,10 @@ export async function releaseWith<T>(lease: Lease, send: ReleaseWork<T>): Promis
   return reply.work;
 }
 
-/** Contexts of clients whose store runs scripts, keyed by `close` because all copies of a client share it. */
+/**
+ * The context of each client whose store runs scripts. The key is the client's `close` function, because all copies of
+ * a client share that function.
+ */
 const contexts = /* @__PURE__ */ new WeakMap<object, ClientContext>();
 
 interface Client {

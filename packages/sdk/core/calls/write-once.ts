@@ -43,22 +43,24 @@ export async function writeOnce<T extends { readonly status: string }>(
     reply = await releaseWith(lease, (...request) =>
       sendOnce(...request).catch((error) => {
         if (!isTooLarge(error)) throw error;
-        // The writes may have succeeded with an oversized reply. A retry gets a short reply.
+        // Either the request or its reply was too large. If it was the reply, the writes may have succeeded. Retry to
+        // find out, because a retry of a completed write gets a short reply.
         onRetry();
         return sendOnce(...request);
       }),
     );
   } catch (error) {
     const wasRejected = cannotBeSent(error) || (reportsRetries && isRejectedBeforeWrite(error));
-    // The error only describes the last request. But if even the retry was too large, the request itself was too large
-    // every time.
+    // The error only describes the last request, so after a retry, an earlier request may have written. The exception
+    // is `too-large`: if the retry got that error too, the request itself is too large and never ran.
     const mayHaveRun = !isTooLarge(error) && (wasRetried || !wasRejected);
     throw mayHaveRun ? unknownOutcome(error) : error;
   }
   const { status } = reply;
   if (status === "uncertain") throw unknownOutcome(messages.stopped);
   if (status !== "lost") return reply;
-  // A missing receipt proves nothing: a stopped script leaves none, and the database can lose one.
+  // "lost" means that the script found no receipt of an earlier write. After a retry, that doesn't prove nothing was
+  // written: an interrupted script leaves no receipt, and the database can lose one.
   if (wasRetried) throw unknownOutcome(LEASE_ENDED);
   throw new LockLostError(name, fence, state.loss ?? (state.leftMs() > 0 ? "taken" : "expired"));
 }

@@ -8,10 +8,10 @@ type Rule = (reply: Reply, args: readonly string[]) => boolean;
 
 export const granted: Rule = (reply) => first(reply) === "granted";
 
-/** The lock's reply is the first element of a pair. See `work.ts`. */
+/** Like `granted`, for a reply that pairs the lock's reply with the work's result. See `work.ts`. */
 export const grantedWithWork: Rule = (reply) => Array.isArray(reply) && first(reply[0]) === "granted";
 
-/** Includes retries, because the original write may not have reached the replicas. */
+/** Also true when a retry reports an earlier write, because that write may not have reached the replicas. */
 export const written: Rule = (reply) => first(reply) === 1;
 
 /** A quorum node's vote. */
@@ -25,14 +25,14 @@ export const converted: Rule = (reply) => first(reply) === "converted";
 export const extended: Rule = (reply) => Array.isArray(reply) && reply.some((leftMs) => leftMs > 0);
 
 /**
- * Successful reads count, because they block later writes with lower tokens. A reply with a higher token than the
- * caller's is a rejection.
+ * True for a successful write, which replies with the caller's own token (a higher token means rejection). Also true
+ * for a successful read, because it blocks later writes with lower tokens.
  */
 export const guarded: Rule = (reply, [fence]) => first(reply) === "found" || String(reply) === fence;
 
 export const resized: Rule = (reply, [, capacity]) => String(reply) === capacity;
 
-/** Without an attempt, the latch was only read. */
+/** True if the call counted down a latch. An empty `attempt` means that it only read the latch. */
 export const counted: Rule = (reply, [, , attempt]) => typeof reply === "number" && attempt !== "";
 
 function first(reply: Reply): unknown {

@@ -32,7 +32,7 @@ export function encodeAcquire(
   readonly args: readonly (string | number)[];
   readonly options: RunOptions;
 } {
-  // In a cluster, PUBLISH only counts one node's subscribers.
+  // The last argument says whether PUBLISH counts all subscribers. In a cluster, it only counts one node's.
   const entry = encodeQueueEntry(namespace, target, claim, terms, hasOneSlot(store));
   // Calls that wait for the lock also retry through an outage.
   const patienceMs = acquireMode === "wait" || acquireMode === "barge" ? Number.POSITIVE_INFINITY : 0;

@@ -43,7 +43,7 @@ export function parseBatch(kind: BatchKind, commands: unknown): Batch {
   return batch;
 }
 
-/** `which` identifies the command in errors. Errors omit arguments, which may be confidential. */
+/** `label` identifies the command in errors. Errors omit arguments, which may be confidential. */
 function parseCommand(kind: BatchKind, label: string, [rawName, ...args]: readonly unknown[]) {
   if (typeof rawName !== "string" || !/^[\w.]{1,32}$/.test(rawName))
     throw invalid(`${label} must start with a command name, with each argument as a separate element.`);

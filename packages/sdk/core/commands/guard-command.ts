@@ -43,7 +43,8 @@ export function guardCommand(store: Store): GuardCommand {
     const args = [fence, writer, number, keepMs, action.type, value, ttlMs].map(String);
     const reply = await store.run(guardScript, [key, fenceKey], args, options);
     const isRead = action.type === "get";
-    // A read returns a token only if it was rejected.
+    // A plain number is the key's highest fencing token. A read only gets this reply when it's rejected, so the token
+    // must then be higher than the caller's.
     if (!Array.isArray(reply))
       return { fence: decodeInteger(reply, isRead ? fence + 1 : fence), value: null };
     const [status, found = null, measure] = list(reply);

@@ -12,10 +12,16 @@ import { type AttemptTerms, type Claim, encodeQueueEntry, mutex, type Target, UN
 import { valueCommands } from "./value-commands.ts";
 import { workScripts } from "./work.ts";
 
-/** A script removes at most 250 expired leases (limits.lua), so a non-waiting call runs it up to this many times. */
+/**
+ * Each script execution removes at most 250 expired leases (limits.lua). If more remain, a non-waiting call runs the
+ * script again, up to this many times in total.
+ */
 const MAX_EXPIRY_ROUNDS = 20;
 
-/** Leftover expired leases are the only reason a script denies a free lock with no waiters. */
+/**
+ * Whether the script denied a lock that's free and has no waiters. That only happens when it still has expired leases
+ * to remove.
+ */
 function hasExpiredLeasesLeft(reply: AcquireReply): boolean {
   return reply.status === "held" && reply.freeInMs === 0 && reply.place === 0;
 }
@@ -40,7 +46,7 @@ function leaseScripts(
   run: ReturnType<typeof scriptCaller>,
 ): StoreLeaseCommands {
   const slotOf = createSlotLookup(store, namespace);
-  // In a cluster, PUBLISH only counts one node's subscribers.
+  // The last argument says whether PUBLISH counts all subscribers. In a cluster, it only counts one node's.
   const encodeEntry = (target: Target, claim: Claim, terms: AttemptTerms) =>
     encodeQueueEntry(namespace, target, claim, terms, hasOneSlot(store));
 

@@ -87,7 +87,7 @@ export async function listLocks(
     }
 
   const [next = "0", ...keys] = await scanKeys(store, cursor, pattern, limit, { signal });
-  // The database may have other keys that look like ours.
+  // The scan may match unrelated keys, so keep only those that exactly match the key built from the parsed name.
   const names = [...new Set(keys)]
     .filter((key) => buildKeys(namespace, parseName(namespace, key))[0] === key)
     .map((key) => parseName(namespace, key));
