@@ -157,7 +157,7 @@ export function createLocks(options: LocksOptions = {}): Locks {
   return createLocksFor("createLocks", options);
 }
 
-/** Like `createLocks`, but messages name the public function or class `apiName`. */
+/** Like `createLocks`, but messages refer to `apiName`, the function or class that the user called. */
 export function createLocksFor(apiName: string, options: LocksOptions): Locks {
   return buildLocks(connectToStore(apiName, options, lockCommands), options);
 }
@@ -231,8 +231,8 @@ function buildLocks(connection: Connection, options: ClientOptions): Locks {
       );
     },
     adopt(json, options) {
-      // After `close()`, nothing would stop the renewal. Adopting without renewal is allowed so in-flight requests can
-      // finish.
+      // Reject `renew` after `close()`, because nothing would stop the renewal. Adopting without it is still allowed,
+      // so in-flight requests can finish.
       if (options?.renew) context.closing.check();
       return adopt(context.current.manager, json, options);
     },

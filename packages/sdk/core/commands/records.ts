@@ -15,7 +15,7 @@ export interface RecordedLock {
   readonly capacity: number;
   /** The weight in use. */
   readonly used: number;
-  /** The number of holders. Beyond 8, older holders are counted by weight. */
+  /** The holder count. Beyond 8, each older holder counts as its weight. */
   readonly holders: number;
   readonly waiting: number;
   /** When the first waiter joined the queue. */
@@ -121,7 +121,8 @@ function sharedHolders(used: number, closed: number, text: string) {
   const [version, storedClosed, , , added] = header.split(",");
   if (version !== "2") return undefined;
   const hashed = Math.max(used - Number(added), 0);
-  // Legacy: a b1fa972 client stole the lock (legacy.lua).
+  // Legacy: the lock-delay field only drops when a client from build b1fa972 steals the lock. The listed holders have
+  // then lost their leases (legacy.lua).
   if (closed < Number(storedClosed)) return { hashed, holders: [] };
   const holders = rows.map((row) => {
     const [attempt = "-", expiry, fence, , weight = "1", mode = "shared", , ...metadata] = row.split(",");

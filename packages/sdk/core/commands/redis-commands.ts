@@ -1,6 +1,7 @@
-// The Redis commands that a transaction supports. The client needs this list for three reasons: keys must be declared,
-// reads can be retried and so must not modify anything, and a write with too few arguments should be rejected before
-// earlier writes are applied.
+// The Redis commands that a transaction supports. The client needs this list to:
+// - find each command's keys, because a script must declare them.
+// - check that a read doesn't modify anything, because reads can be retried.
+// - reject a write with too few arguments up front, before earlier writes are applied.
 
 /** Whether index `at` holds a key. Index 0 is the command name. */
 type IsKey = (at: number, words: readonly string[]) => boolean;

@@ -211,7 +211,7 @@ function fence(value: Reply | undefined): number {
   return decodeInteger(value, 1);
 }
 
-/** Errors don't echo unknown values, because a reply could contain anything. */
+/** Decodes a kind. The error omits an unknown value, because a reply could contain anything. */
 export function decodeKind(value: Reply | undefined): LockKind | "latch" | "unused" {
   if (!["mutex", "readwrite", "semaphore", "latch", "unused"].includes(value as string))
     throw malformedReplyError();

@@ -13,7 +13,7 @@ export type ReadCommand = RedisCommand | readonly [name: keyof ReadReplies<[]>, 
  * `transaction`, uses `Reply[]`.
  */
 export type RepliesTo<Commands extends readonly RedisCommand[]> = {
-  // Generic code can assign to an indexed access type, but not to a mapped or conditional type.
+  // Selects one of these by index, because generic code can't assign to a mapped or conditional type.
   any: Reply[];
   known: { -readonly [At in keyof Commands]: ReplyTo<Commands[At]> };
 }[KindOf<Commands>];

@@ -5,8 +5,8 @@ import type { Reply, RunOptions, Script, Store } from "../store/store.ts";
 import { decodeInteger, decodeKind } from "./replies.ts";
 
 /**
- * Runs a script on the named locks' keys, followed by `moreKeys`. Emits retries and notices as events, and rejects if a
- * name is in use as something else.
+ * Runs a script on the named locks' keys, followed by `moreKeys`. Emits retries and notices as events. Rejects if a
+ * name belongs to another kind of lock or to other data.
  */
 export type ScriptCaller = (
   script: Script,

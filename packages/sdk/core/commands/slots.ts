@@ -5,9 +5,9 @@ import type { RunOptions, Store } from "../store/store.ts";
 export type SlotOf = (name: string) => number | string;
 
 /**
- * Stores that rejected a multi-lock script. A single endpoint can hide a cluster (Azure Managed Redis, Redis Cloud),
- * and only that rejection reveals it. Two locks rarely share one of the 16,384 slots, so each lock then gets its own
- * request.
+ * Stores that rejected a multi-lock script with a cross-slot error. That error is the only way to detect a cluster
+ * behind a single endpoint (Azure Managed Redis, Redis Cloud). These stores get one request per lock, since two locks
+ * rarely share one of the 16,384 slots.
  */
 const shardedStores = new WeakSet<Store>();
 
@@ -21,7 +21,7 @@ export function hasOneSlot(store: Store): boolean {
   return !store.slotOf && !shardedStores.has(store);
 }
 
-/** Checks for a cross-slot error. After one occurs, the store's scripts get one lock each. */
+/** Whether this is a cross-slot error. If so, marks the store as sharded, so later scripts get one lock each. */
 export function detectCrossSlot(store: Store, error: unknown): boolean {
   // Match on the message, because the store may come from another copy of this package.
   const refused = String((error as Error | undefined)?.message).includes("(CROSSSLOT)");
@@ -74,8 +74,8 @@ export async function perSlot<Row, T>(
 }
 
 /**
- * Wraps options for a call with multiple requests. `onSend` only fires for the first, so no lease is trusted for too
- * long.
+ * Wraps the options for a call with multiple requests, so that `onSend` only fires for the first. Leases are timed from
+ * `onSend`, so firing it again would make the client trust the earlier requests' leases for too long.
  */
 export function withFirstOnSend(options: RunOptions): RunOptions {
   let sent = false;

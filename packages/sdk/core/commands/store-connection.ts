@@ -41,7 +41,8 @@ export function storeConnection(
   checkStore("storeConnection", store);
   checkNamespace(namespace);
   if (onEvent !== undefined && typeof onEvent !== "function") throw invalid("onEvent must be a function.");
-  // Omit `cancelAll`, because a service that rewrites claims must see each attempt's command.
+  // Omit `cancelAll`, which batches attempts. A service that rewrites attempt IDs and owner tokens needs a separate
+  // command for each attempt.
   const { cancelAll: _, values: _values, ...commands } = lockCommands(store, namespace, emitter(onEvent));
   return {
     commands,

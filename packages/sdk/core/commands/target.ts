@@ -15,8 +15,8 @@ const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789
 const LENGTH = 22;
 
 /**
- * Returns 22 base64url characters (132 random bits). `count` concatenates multiple tokens, because each request for
- * random bytes is slow.
+ * Returns a token of 22 base64url characters (132 random bits), or `count` tokens concatenated. Getting random bytes is
+ * slow, so one call for multiple tokens is faster.
  */
 export function randomToken(clock: Clock, count = 1): string {
   let text = "";
@@ -71,7 +71,7 @@ export const UNQUEUED: AttemptTerms = {
 /**
  * Encodes an attempt as a queue entry, which is also how scripts receive it. See `waiter.lua` for the format.
  *
- * @param counted Whether PUBLISH counts all subscribers.
+ * @param counted Whether PUBLISH's subscriber count is sure to include this client. In a cluster, it may not.
  */
 export function encodeQueueEntry(
   namespace: string,
@@ -84,7 +84,7 @@ export function encodeQueueEntry(
   const marks = `${kind === "mutex" ? "" : capacity}${counted ? "" : "!"}`;
   const channel = terms.channel === undefined ? "-" : storedChannel(namespace, terms.channel);
   const nonce = marks === "" ? terms.nonce : `${terms.nonce}~${marks}`;
-  // Spaces separate the fields. In this JSON, they only occur inside strings, where escaping them is safe.
+  // Escape spaces, because they separate the entry's fields. This is safe because the JSON only has spaces in strings.
   const metadata = terms.metadata === "" ? "-" : terms.metadata.replaceAll(" ", "\\u0020");
   return (
     `${claim.attempt} ${claim.owner} ${terms.ttlMs} ${target.weight} ${target.mode} ` +

@@ -44,7 +44,9 @@ export type WritingCommands = { readonly reportsRetries: Store["reportsRetries"]
  */
 export interface Work {
   readonly script: Script;
-  /** Appended to the lock's five keys, and must share their cluster slot. An acquire adds its cancellation key last. */
+  /**
+   * Extra keys, in the lock's cluster slot. They follow the lock's five keys and precede an acquire's cancellation key.
+   */
   readonly keys: readonly string[];
   /** Appended to the arguments of `acquire.lua`, or of `release.lua` for a single lease. */
   readonly args: readonly (string | number)[];

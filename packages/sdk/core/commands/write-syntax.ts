@@ -99,7 +99,7 @@ const KINDS: Readonly<Record<string, readonly [string, (word: string) => boolean
  * @param rest - The arguments after the options.
  */
 function findConflict(options: string, rest: readonly string[]): string | undefined {
-  // Redis does accept a comparison such as IFEQ if it comes before NX or XX.
+  // Order matters: Redis accepts a comparison such as IFEQ before NX or XX, but not after.
   if (/[NX]X.* IF/.test(options)) return "cannot have a comparison after NX or XX";
   if (options.includes("INCR") && rest.length > 2) return "allows only one member with INCR";
   if (options.includes("IDMP") && rest[0] !== "*") return 'needs the ID "*" with IDMP or IDMPAUTO';
@@ -154,7 +154,7 @@ export function checkSyntax(label: string, words: readonly string[]): void {
       if (!kinds) break;
       options.push(name);
       at++;
-      // If an expiry is given twice, Redis reads only the last one.
+      // If an expiry option repeats, Redis reads only the last value, so don't validate the earlier ones.
       if (/^[EP]X(AT)?$/.test(name) && upper.includes(name, at + 1)) kinds = ["text"];
       for (const kind of kinds) take(kind, `the value of ${name}`);
     }

@@ -140,8 +140,8 @@ export function election(context: LocksContext, name: string): Election {
         const leader = await findLeader(end.signal);
         if (first || leader?.fence !== known) yield leader;
         known = leader?.fence;
-        // Poll shortly after the lease expires if that's sooner than the interval. A live leader renews long before
-        // then. Jitter prevents observers from polling simultaneously.
+        // If the lease expires before the next regular poll, poll shortly after it expires. That normally means the
+        // leader is dead, because a live one renews long before. Jitter keeps observers from polling simultaneously.
         const spread = randomFraction(clock);
         const leaseMs = leader ? Math.max(leader.expiresAt - clock.wall(), 0) : Number.POSITIVE_INFINITY;
         const pauseMs = Math.min(

@@ -157,8 +157,9 @@ export function createGuard(options: GuardOptions = {}): Guard {
 const MAX_KEY_LENGTH = 512;
 
 /**
- * Returns the key that stores the fencing token of `key`, in the same cluster slot. If `key` has a hash tag, both share
- * it; otherwise `key` becomes the hash tag. The two forms have different suffixes, so no two keys share a token.
+ * Returns the fence key, which stores the fencing token of `key` in the same cluster slot. If `key` has a hash tag, the
+ * fence key reuses it. Otherwise, all of `key` becomes the fence key's hash tag. The two cases use different suffixes,
+ * so no two keys get the same fence key.
  *
  * @throws HoldfastError `invalid-argument` for an invalid key, or one that cannot become a hash tag.
  */
