@@ -35,8 +35,9 @@ function Holders.used_weight(record)
   return used
 end
 
--- A waiter's effective capacity is the value its client passed, capped by the latest resize. A waiter that
--- joined before the resize gets the new capacity, even if that's higher.
+-- Returns the capacity that applies to this waiter. Normally that's the value its client passed, capped by
+-- the latest resize. A waiter that joined before the resize gets the resized capacity, even if that's higher
+-- than the value it passed.
 function Holders.capacity_for(record, waiter)
   local passed = waiter.capacity or record.capacity
   if record.resized_at == 0 then return passed end
@@ -129,8 +130,9 @@ end
 
 function Holders.break_all(lock)
   local record = lock.record
-  -- `broken` may be too short to list all these holders, but none may be treated as released.
-  -- Release.was_released is false for tokens below `oldest_fence`, so raise it above all their tokens.
+  -- Release.was_released assumes that a lease missing from `broken` was released, and `broken` may be too
+  -- short to list all these holders. Raise `oldest_fence` above their tokens, because Release.was_released
+  -- doesn't make that assumption for tokens below it.
   if record.overflow_weight > 0 or #record.holders > Recent.MAX_LENGTH then
     record.oldest_fence = record.fence + 1
   end
@@ -157,15 +159,17 @@ function Holders.expire(lock)
     Holders.break_lease(lock, holder)
     if holder.lock_delay_ms > 0 then
       record.closed_until = math.max(record.closed_until, holder.expires_at + holder.lock_delay_ms)
-      -- This lease had a lock-delay, so the expired leases left for the next script probably do too. Blocking
-      -- the lock for 1 ms ensures this script grants nothing.
+      -- Some expired leases are left for the next script. This lease had a lock-delay, so they probably do
+      -- too. Block the lock for at least 1 ms so that this script grants nothing before their delays are
+      -- applied.
       if has_more then record.closed_until = math.max(record.closed_until, Clock.now() + 1) end
     end
   end
   return expired
 end
 
--- Milliseconds until a waiter could acquire without a release, when the lock-delay ends or a lease expires.
+-- Milliseconds until the lock-delay ends or the next lease expires. That's when a waiter could acquire the
+-- lock even if no one releases it.
 function Holders.free_in(lock)
   local record, now = lock.record, Clock.now()
   -- If work is unfinished or a liveness check is running, a waiter should poll now.

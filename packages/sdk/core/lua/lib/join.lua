@@ -17,7 +17,7 @@ end
 -- Handles a poll from a waiter behind the first. Returns its position.
 local function keep_position(lock, ticket)
   local record = lock.record
-  -- The script that added this waiter may have been interrupted before saving the record.
+  -- Repair the record, in case the script that added this waiter was interrupted before saving it.
   record.last_ticket = math.max(record.last_ticket, math.floor(ticket))
   record.waiters_behind = math.max(record.waiters_behind, 1)
   return Queue.count_behind(lock, ticket) + 1
@@ -32,9 +32,9 @@ end
 -- Moves a skipped waiter back to the front, and the current first waiter back into the sorted set.
 local function return_to_front(lock, waiter, ticket)
   local record, first = lock.record, lock.record.first
-  -- The returning waiter has a lower ticket, so stale entries would look like waiters behind it and must be
-  -- deleted first. Some may belong to waiters this script just served. Save their grants before deleting, or
-  -- an interruption would lose both their positions and their grants.
+  -- Delete stale entries first. The returning waiter has a lower ticket, so they would look like waiters
+  -- behind it. Some of those entries may belong to waiters this script just granted the lock to, so save the
+  -- record before deleting them. Otherwise an interruption would lose both their positions and their grants.
   Save.record(lock)
   Queue.delete_stale_entries(lock, first.ticket)
   redis.call('ZADD', lock.keys.queue, Form.digits(first.ticket), first.entry)

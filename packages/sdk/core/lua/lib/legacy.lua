@@ -16,8 +16,8 @@ local Legacy = {}
 -- 1. Canceled attempts
 --
 -- Legacy clients keep these in one sorted set. This version uses a key per attempt, and only needs to search
--- the set if it's in use. `cancelled_until` indicates that: this version rounds it to a whole second, and
--- legacy clients don't.
+-- the set if it's in use. The set counts as in use when the stored `cancelled_until` isn't a whole second,
+-- because this version rounds that time to a whole second and legacy clients don't.
 
 local function is_whole_second(time)
   return time % 1000 == 0

@@ -13,8 +13,8 @@ local QUEUE_MS = 120000
 local SLACK_MS = 60000
 
 local function needed_until(record)
-  -- Keep the record until the clock passes its latest token. Once the record is gone, the next token is just
-  -- the current time.
+  -- Keep the record until the clock passes its latest fencing token. Without a record, the next token is
+  -- just the current time, so expiring earlier could make tokens go backward.
   local token_time = math.ceil(record.fence / 1000)
   local last_event = math.max(Clock.now(), record.closed_until, token_time)
   for _, holder in ipairs(record.holders) do
@@ -35,9 +35,10 @@ local function other_keys_in_use(lock)
   return keys
 end
 
--- Extends the TTL of the queue and overflow keys as needed, and returns it. `needed_until` ignores overflow
--- holders, but they're still covered: each was once in the record, and `keys_until` never decreases while
--- any of these keys is in use.
+-- Extends the TTL of the queue and overflow keys as needed, and returns it.
+--
+-- `needed_until` only considers holders in the record, but the TTL covers overflow holders too. Each was
+-- counted while it was in the record, and `keys_until` never decreases while any of these keys is in use.
 function Lifetimes.renew_other_keys(lock)
   local record = lock.record
   local needed = needed_until(record)

@@ -25,9 +25,9 @@ local function was_unconfirmed(holder, claim_ms)
   return holder.expires_at - Clock.to_ms(holder.fence) <= claim_ms
 end
 
--- Call this for each expired lease. Starts a liveness check if the lease was an unconfirmed reservation or
--- the first waiter has no channel. Such a waiter only learns of a grant by polling, so a liveness check
--- doesn't delay it.
+-- Call this for each expired lease. Starts a liveness check if the lease was an unconfirmed reservation.
+-- Also starts one if the first waiter has no channel: that waiter has to poll to learn of a grant anyway, so
+-- the check doesn't delay it.
 function Liveness.consider(record, holder)
   local first = record.first
   if not first then return end
@@ -75,9 +75,9 @@ local function is_absent(lock, search, waiter)
   if search.is_overdue then
     -- The first waiter's client didn't respond in time, so all its waiters are absent.
     if Waiter.is_same_client(lock.record.first, waiter) then return true end
-    -- A waiter without a channel can't be probed. Assume it's absent if the caller is queued behind it:
-    -- waiters nearer the front poll more often (poll-schedule.ts), so a live one would have run this search
-    -- first. A caller outside the queue tells us nothing.
+    -- A waiter without a channel can't be probed, so assume it's absent if the caller is queued behind it.
+    -- Waiters nearer the front poll more often (poll-schedule.ts), so if this one were alive, it would have
+    -- polled before the caller did. If the caller isn't queued, its request says nothing about this waiter.
     if not waiter.channel then return search.is_caller_queued end
   end
   return has_no_subscriber(lock, search, waiter)
@@ -112,16 +112,19 @@ end
 local function gets_own_time(lock, old_first, new_first)
   local has_found_all_absent = not lock.is_unfinished
   if has_found_all_absent then return true end
-  -- The search hit a limit. If both waiters share a client, that client already had its chance.
+  -- The search hit a limit, so the new first waiter may be absent too. If it has the same client as the old
+  -- one, that client has already had time to respond.
   if Waiter.is_same_client(old_first, new_first) then return false end
-  -- A waiter with a channel must be notified first. One without has been polling all along.
+  -- A waiter with a channel needs a fresh window, because it hasn't been notified yet. A waiter without one
+  -- has been polling all along.
   return new_first.channel ~= nil
 end
 
 -- Skips the absent waiters at the front. Returns whether there were any.
 function Liveness.skip_absent(lock)
   local record = lock.record
-  -- Queue.skip may restart the response window, so save its start time.
+  -- Queue.skip may restart the response window. Save its start time in case the next waiter should inherit
+  -- it.
   local since = record.roll_call_since
   local absent = find_absent(lock)
   if #absent == 0 then return false end

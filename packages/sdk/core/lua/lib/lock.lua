@@ -82,8 +82,8 @@ function Lock.from_text(keys, text)
   return {
     keys = keys,
     record = record,
-    -- The serialized record as last read or saved. If there's no record, this is Record.blank_text, so a
-    -- no-op extend doesn't create one.
+    -- The serialized record as last read or saved. Saving is skipped if the text hasn't changed. If there's
+    -- no record, this is Record.blank_text, so an extend that changes nothing doesn't create one.
     saved_text = text,
     -- The set of attempts whose holders were in the record when it was read.
     saved_attempts = collect_attempts(record.holders),
@@ -126,7 +126,8 @@ function Lock.peek()
   return peeked
 end
 
--- Updates the cached record. Call after the fast path saves it, or a script reads it without Lock.peek.
+-- Updates the cached record. Call this after the fast path saves the record, or after a script reads the
+-- record without using Lock.peek.
 function Lock.replace_peeked(text)
   peeked = text
 end

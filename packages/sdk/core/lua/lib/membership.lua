@@ -66,7 +66,8 @@ local function has_restarted(member, run_id)
   return run_id ~= UNKNOWN_RUN and member.run_id ~= UNKNOWN_RUN and run_id ~= member.run_id
 end
 
--- `before` is the previous membership, or nil. Its tokens are kept as lower bounds for the real ones.
+-- `before` is the previous membership, or nil. Its `min_fence` and `max_fence` may be out of date, but
+-- they're kept because they're still valid lower bounds.
 local function begin_recovery(before, client, run_id)
   before = before or { min_fence = 0, max_fence = 0, recovery_ms = 0, extra = '' }
   local recovery_ms = math.max(before.recovery_ms, client.recovery_ms)

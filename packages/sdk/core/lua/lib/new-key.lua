@@ -6,8 +6,8 @@ local Reply = require('locks.reply')
 
 local NewKey = {}
 
--- An interrupted script may leave this member in a queue, so it's a valid queue entry (waiter.lua) for a
--- timed-out waiter. Its score is 0.
+-- An interrupted script may leave this member in a queue, with a score of 0. To be harmless there, it's
+-- formatted as the queue entry (waiter.lua) of a waiter that has timed out.
 local SET_PLACEHOLDER = '- - 0 0 - 0 0 1 - - -'
 local HASH_PLACEHOLDER = '-'
 -- DUMP output for keys containing only these placeholders.

@@ -122,9 +122,11 @@ end
 
 -- Keeps `record.hidden` small. Call before saving the record.
 --
--- An attempt can leave `hidden` only once its entry is gone. The script that hid it may have been interrupted
--- before deleting the entry, so delete it again here. Attempts in `obsolete_holders` stay hidden: the stored
--- record may still count them, so they can only be deleted after the SET.
+-- An attempt can leave `hidden` only once its overflow entry is gone. The script that hid the attempt may
+-- have been interrupted before deleting the entry, so delete the entry again here.
+--
+-- Attempts in `obsolete_holders` stay hidden. The stored record may still count them as holders, so their
+-- entries can only be deleted after the SET.
 function Overflow.forget_hidden(lock)
   local attempts = {}
   for attempt in pairs(lock.record.hidden) do
@@ -174,7 +176,8 @@ end
 function Overflow.make_room(lock)
   local record = lock.record
   if #record.holders <= MAX_IN_RECORD then return end
-  -- This script will delete the keys after the SET, so the next script has to move the holders.
+  -- This script will delete the overflow keys after the SET, which would lose any holders moved there now.
+  -- Leave the move to the next script.
   if lock.is_overflow_cleared then return end
   local count = count_movable(lock)
   if count == 0 then return end

@@ -3,10 +3,11 @@
 -- scores:
 --
 --   greater than the first waiter's ticket   a waiter behind it, scored by its ticket
---   from 0 up to that ticket                 a leftover: the stale entry of a current or former first waiter
+--   from 0 up to that ticket                 the stale entry of a current or former first waiter
 --   negative                                 a skipped waiter, scored by its negated ticket (join.lua)
 --
--- This lets the record's SET alone advance the queue. Leftovers are deleted afterward.
+-- Changing the first waiter in the record therefore advances the queue without a write to the set. Stale
+-- entries are deleted afterward.
 --
 -- Legacy builds wrote fractional tickets, which are truncated where an integer is needed.
 local Clock = require('locks.clock')
@@ -96,10 +97,10 @@ end
 -- Replaces the first waiter with the next one.
 function Queue.advance(lock)
   local record = lock.record
-  -- Read the new first waiter, plus one to see whether anyone is behind it. The third is a spare, since
-  -- read_behind omits an entry that just left.
+  -- Read three entries: the new first waiter, one to see whether anyone is behind it, and a spare in case
+  -- read_behind omits a waiter that just left the queue.
   local behind = Queue.read_behind(lock, 0, 3)
-  -- The new first waiter's entry stays in the set as a leftover.
+  -- The new first waiter moves into the record, so its entry in the set is now stale.
   if record.waiters_behind > 0 then lock.has_new_leftovers = true end
   if #behind > 1 then
     -- The count is an estimate, and must not reach 0 while the set has a waiter.
@@ -110,8 +111,9 @@ function Queue.advance(lock)
   Queue.set_first(record, behind[1])
 end
 
--- Removes the waiter from any position. Its entry is deleted after the record is saved, because deleting the
--- last entry deletes the key, which must exist as long as the saved record counts waiters in it.
+-- Removes the waiter from any position. Its entry is deleted only after the record is saved. Deleting the
+-- last entry also deletes the sorted set, and the set must exist as long as the saved record counts waiters
+-- in it.
 function Queue.leave(lock, waiter)
   local record = lock.record
   if record.first and record.first.entry == waiter.entry then return Queue.advance(lock) end
@@ -120,8 +122,8 @@ function Queue.leave(lock, waiter)
   lock.entry_to_delete = waiter.entry
   -- The record counts no waiters in the set, so there's nothing to correct.
   if Queue.length(record) <= 1 then return end
-  -- Recount even for a skipped entry. The record still includes it if the script that skipped it was
-  -- interrupted between Queue.skip and the SET.
+  -- Recount even if this waiter was skipped. `waiters_behind` normally excludes skipped waiters, but still
+  -- counts this one if the script that skipped it was interrupted between Queue.skip and the SET.
   record.waiters_behind = Queue.count_behind(lock)
   if Queue.is_behind_first(record, score) then record.waiters_behind = record.waiters_behind - 1 end
 end
@@ -135,7 +137,8 @@ function Queue.skip(lock, waiters)
     table.insert(entries, waiter.entry)
   end
   Queue.add(lock, unpack(entries))
-  -- The count is an estimate, so it may only reach 0 after reading the set, as Queue.advance does.
+  -- The count is an estimate, so don't lower it to 0 here. Queue.advance does that if it reads the set and
+  -- finds no more waiters.
   local skipped_behind = #waiters - 1
   if record.waiters_behind > 0 then
     record.waiters_behind = math.max(record.waiters_behind - skipped_behind, 1)
@@ -154,9 +157,9 @@ local function second_of(ticket)
   return math.floor(ticket / 1000000)
 end
 
--- Leftovers are harmless and every command is billed, so delete them only when the set has no more waiters,
--- or when the new first waiter joined in a different second than the previous one. All waiters that joined in
--- the same second then share at most one deletion.
+-- Stale entries are harmless and every command is billed, so don't delete them on every handover. Delete
+-- them when the set has no more waiters, or when the new first waiter joined in a different second than the
+-- previous one. That costs at most one deletion for all the waiters that joined in the same second.
 local function delete_stale_entries_if_due(lock)
   local record = lock.record
   if record.waiters_behind == 0 then

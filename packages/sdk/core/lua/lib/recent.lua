@@ -18,7 +18,8 @@ function Recent.add(list, attempt)
 end
 
 function Recent.has(list, attempt)
-  -- The attempt is usually absent. This check avoids copying the list, which Redis would hash in full.
+  -- The attempt is usually absent, so rule that out first. The exact match below builds a copy of the list,
+  -- and Redis's Lua hashes every new string in full.
   if not string.find(list, attempt, 1, true) then return false end
   return string.find(',' .. list .. ',', ',' .. attempt .. ',', 1, true) ~= nil
 end

@@ -21,9 +21,12 @@ function Tries.belongs_to(owner, attempt_owner)
   return string.sub(owner, 1, #attempt_owner + 1) == attempt_owner .. '.'
 end
 
--- Marks a try's vote as shared: another client with the same attempt now relies on it, so the try can't
--- withdraw it alone. The marker is stored like a canceled attempt (no attempt ID starts with "+"). The
--- client that sets it doesn't know the owner in advance, so it can't declare the marker's key in KEYS.
+-- Marks a try's vote as shared: another client with the same attempt now relies on the vote, so the try
+-- can't withdraw it alone.
+--
+-- The marker is stored as a canceled attempt named "+<owner>" (no real attempt ID starts with "+"). It uses
+-- Attempts.cancel_other because the client doesn't know the owner in advance, so it can't put the marker's
+-- key in KEYS.
 function Tries.mark_as_shared(lock, owner)
   Attempts.cancel_other(lock, '+' .. owner)
 end

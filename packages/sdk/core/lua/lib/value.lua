@@ -12,7 +12,8 @@ end
 -- Returns {"found", value, digest, its measure (text.lua)} | {"missing"} | {"other-type"}.
 function Value.read(key)
   local value = redis.pcall('GET', key)
-  -- GET failed. Raising the error would hide the lease's outcome from the client.
+  -- GET failed. Return a status, because raising the error would keep the client from learning whether it
+  -- has the lease.
   if type(value) == 'table' then return { 'other-type' } end
   if value then return { 'found', value, Value.digest(value), { Text.measure(value) } } end
   return { 'missing' }
