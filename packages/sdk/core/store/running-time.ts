@@ -7,7 +7,10 @@ import { isWorkerd } from "../request-scope.ts";
 /** A timer that fires more than this late indicates a blocked thread or frozen process. */
 const LATE_MS = 100;
 
-/** Excluded time, keyed by call start because a call's requests share one deadline. */
+/**
+ * Time that doesn't count against each call's deadline. The key is the call's start time, because all of a call's
+ * requests share one deadline.
+ */
 const uncounted = new WeakMap<Instant, number>();
 
 /** The time since `started` that counts against the deadline. */
@@ -15,7 +18,10 @@ export function runningMs(clock: Clock, started: Instant): number {
   return elapsedMs(clock, started) - (uncounted.get(started) ?? 0);
 }
 
-/** Call after an attempt or delay that was due to end at `dueMs`. If it was stalled, the overrun isn't counted. */
+/**
+ * Call after an attempt or delay that was due to end at `dueMs`. If it ended more than `LATE_MS` late, the process was
+ * stalled, so the extra time doesn't count against the deadline.
+ */
 export function excludeStall(clock: Clock, started: Instant, dueMs: number): void {
   if (runningMs(clock, started) - dueMs > LATE_MS) uncounted.set(started, elapsedMs(clock, started) - dueMs);
 }
@@ -27,8 +33,11 @@ const ABORT_WAIT_MS = 50;
  * Whether a request timed out because the clock was behind.
  *
  * A deployed Worker's clock is frozen during computation, and timers start from that stale time. After 20 seconds of
- * computation, a 5-second timeout fires immediately. The timer doesn't look late, because the clock shows its scheduled
- * time. However, the aborted request settling is I/O, which advances the clock as far as the next timer.
+ * computation, a 5-second timeout fires immediately. The timer doesn't look late, because the clock shows the time the
+ * timer was due.
+ *
+ * To detect this, wait for the aborted request to settle. That counts as I/O, so a stale clock jumps forward, as far as
+ * the next timer.
  */
 export async function wasClockBehind(
   clock: Clock,
@@ -47,7 +56,7 @@ export async function wasClockBehind(
   return hasEnded !== undefined && clock.now() - before > ABORT_WAIT_MS / 2;
 }
 
-/** In a Worker, `performance.now()` equals `Date.now()`. */
+/** Whether this looks like a Worker's clock, where `performance.now()` equals `Date.now()`. */
 export function isWorkerClock(clock: Clock): boolean {
   return isWorkerd() || clock.now() === clock.wall();
 }

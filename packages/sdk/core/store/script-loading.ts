@@ -24,7 +24,10 @@ export class ScriptLoading {
     this.#waitFor = waitFor;
   }
 
-  /** Call before the first request. Returns a promise to wait on, unless this call becomes the loader. */
+  /**
+   * Use before the first request. If another call is loading the script, returns a promise to wait on. Otherwise, this
+   * call becomes the loader.
+   */
   follow(): Promise<unknown> | undefined {
     const loader = this.#otherLoader();
     if (loader) return this.#hasEndedInTime(loader);
@@ -33,8 +36,8 @@ export class ScriptLoading {
   }
 
   /**
-   * Call when the server doesn't have the script. Returns false once another call has sent the source. If the loader is
-   * overdue, one call replaces it and the rest wait for the new loader.
+   * Use when the server doesn't have the script. Returns true if this call must send the source, or false once another
+   * call has sent it. If the loader takes too long, one waiting call replaces it and the rest wait for the new loader.
    */
   async mustSendSource(): Promise<boolean> {
     // This is the second miss, so send the source. In a cluster, the loader may have sent it to a different node.

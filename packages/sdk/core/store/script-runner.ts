@@ -83,7 +83,8 @@ export async function runScript(
       }
       if (!locksKeys || !recordKeyLockingRejection(traits, script, reply.error))
         throw serverError(script.name, reply.error, [...keys, ...args]);
-      // The script already ran up to the rejected key, so report a retry.
+      // The loop now resends the script without key locking. If the server rejected a key, the script already ran up to
+      // that key, so report the resend as a retry.
       if (REFUSES_KEY.test(reply.error)) options.onRetry?.({ attempt: 1, delayMs: 0, reason: "status" });
     }
   } catch (error) {

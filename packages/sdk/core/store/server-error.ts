@@ -11,7 +11,10 @@ import type { Replies, SendOutcome } from "./replies.ts";
 import type { TryOutcome } from "./retry.ts";
 
 interface Rule {
-  /** The matched prefix appears in errors, so it must not include anything the caller sent. */
+  /**
+   * Matches the start of the server's error. The match is copied into our error messages, so it must not include
+   * anything the caller sent.
+   */
   readonly beginning: RegExp;
   readonly code: ErrorCode;
   readonly reason?: RefusalReason;
@@ -209,14 +212,16 @@ export function serverError(script: string, line: string, sent?: readonly string
     );
   }
   const { match, rest, code, reason, advice, retry } = rule;
-  // Keep the code alone in its parentheses, because other copies of this package match on it.
+  // Put only the server's error code in the parentheses, as in "(NOPERM)". Other copies of this package match on that
+  // text.
   const words = sent && rest ? ` The server said "${match}${safeServerMessage(rest, sent)}".` : "";
   const message = advice
     ? `${failed} (${match}): ${advice}.${words}`
     : `${failed} (NOPERM): ${missingPermission(line)}.`;
   if (/LOADING|DOWN/.test(match)) return new OutageError(code, message);
   if (match === "CROSSSLOT") return new CrossSlotError(code, message);
-  // Upstash uses the same error for oversized requests and replies, but rejects a reply after the script has run.
+  // In both cases, the script may have written data. Upstash uses the same error for an oversized request and an
+  // oversized reply, and it rejects a reply only after the script has run.
   if (retry === "status" || reason === "too-large") return new UnacknowledgedError(code, message, { reason });
   return new HoldfastError(code, message, { reason });
 }

@@ -5,7 +5,10 @@ import type { TryFailure } from "./retry.ts";
 import { isWorkerClock, wasClockBehind } from "./running-time.ts";
 import type { RunOptions } from "./store.ts";
 
-/** A Worker's clock is frozen during computation, and timers start from that stale time. */
+/**
+ * Added to timeout errors in a Worker. Its clock is frozen during computation and timers start from that stale time, so
+ * a timeout can fire early.
+ */
 const WORKER_HINT = " (in a Worker, this can include CPU time since the last fetch)";
 
 /**

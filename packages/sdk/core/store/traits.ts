@@ -23,7 +23,8 @@ const known = new Map<string, ServerTraits>();
  * @param url - The server URL, without credentials.
  */
 export function traitsOf(url: string): ServerTraits {
-  // On Upstash, WAIT covers the writes of all connections.
+  // Upstash always counts as `joined`: its WAIT covers the writes of all connections, so it doesn't matter which
+  // connection runs a command.
   const traits = known.get(url) ?? { joined: UPSTASH.test(url) };
   known.set(url, traits);
   return traits;

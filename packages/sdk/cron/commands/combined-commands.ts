@@ -54,7 +54,7 @@ export function combinedJobCommands(store: Store, namespace: string, emit: Emit)
       const keys = taskKeys(namespace, request.task);
       const work = { script: finishAndReleaseJobScript, keys, args: finishArguments(request) };
       const reply = decodeFinishWithRelease(await scripts.release(work, lease, claim, options));
-      // Omit the release's options, which would retry this write for the rest of the lease.
+      // Don't pass `options`. They're meant for the release, and would retry this write for the rest of the lease.
       await list.recordEnd(request, {});
       return reply;
     },

@@ -22,7 +22,8 @@ import { createReader, type Reader } from "./job-reader.ts";
 import { beginScript, finishScript, removeJobScript, reopenScript } from "./scripts.generated.ts";
 
 /**
- * Creates job commands without performing I/O. `once` keys aren't supported, which keeps their scripts out of bundles.
+ * Creates job commands without performing I/O. They don't support `once` keys, so the `once` scripts stay out of
+ * bundles.
  */
 export function jobCommands(store: Store, namespace: string, locks?: InspectsLocks): CronCommands {
   if (isCronStore(store)) {

@@ -12,12 +12,14 @@ import { scanLegacyJobs } from "./legacy.ts";
 import { noteFailureScript, readListScript, updateListScript } from "./scripts.generated.ts";
 
 const NAMES_PER_PAGE = 100;
-/** The first run after this interval adds its job to the job list again. See lib/start.lua. */
+/** After a run adds its job to the job list, later runs skip that write for this long. See lib/start.lua. */
 const LISTED_FOR_MS = 1_800_000;
 /** Maximum time a run waits for its job to be listed. */
 const WRITE_TIMEOUT_MS = 2000;
 const FAILURES_KEPT_MS = 86_400_000;
-/** Fits about 200 failures. Beyond that, the lock service reads all jobs. */
+/**
+ * Fits about 200 failures. If more occur between two reads of `failuresKey`, the lock service reads all jobs instead.
+ */
 const MAX_FAILURES_BYTES = 8000;
 
 /** Returns the jobs with failures recorded between two reads of `failuresKey`. */
@@ -31,7 +33,8 @@ export function findNewFailures(before: string, now: string): string[] {
 export function mayHaveMissedFailures(before: string, now: string): boolean {
   const [latestKnown = ""] = before.split("\n", 1);
   if (latestKnown !== "" && now.includes(latestKnown)) return false;
-  // Only whole lines are kept, so a full list can be shorter than its limit.
+  // Treat a list over half the limit as possibly full. Only whole lines are kept, so a full list can be shorter than
+  // the limit.
   return new TextEncoder().encode(now).length > MAX_FAILURES_BYTES / 2;
 }
 

@@ -28,8 +28,9 @@ export async function readJobs(
   options: RunOptions,
 ): Promise<FoundJob[]> {
   const latest = await reader.jobs(names, limit, options);
-  // During a long run, skipped deliveries can fill the recent history. Look further back, because that run still
-  // determines the job's status and the previous run may have crashed.
+  // During a long run, skipped deliveries can push that run and the previous one out of the latest `limit` entries.
+  // Read the full history to find them: the long run still determines the job's status, and the previous one may have
+  // crashed.
   const hidden = latest.filter(({ runs }) => runs.length === limit && !runs.some(hasEnded));
   const hiddenNames = hidden.map(({ job }) => job);
   const fullHistories = await reader.jobs(hiddenNames, TASK_LIMITS.runs.max, options);

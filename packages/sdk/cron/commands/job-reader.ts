@@ -53,7 +53,8 @@ export function createReader(store: Store, namespace: string, locks: InspectsLoc
  */
 function reconcile(run: RunRecord, task: FoundTask | null | undefined): RunRecord[] {
   if (task === undefined || task?.record.state === "unknown") return [run];
-  // A task's record outlives all its runs. If it belongs to a later run, this one didn't succeed.
+  // A task's record outlives all its runs. So if the record is missing or belongs to a later run, this run didn't
+  // succeed.
   if (task === null || task.runId !== run.id) return [{ ...run, state: "abandoned" }];
   const { state, endedAt, error } = task.record;
   if (state === "running") return [run];

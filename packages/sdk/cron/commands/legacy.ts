@@ -53,7 +53,8 @@ export async function scanLegacyJobs(
   const names = [...found];
   for (let i = 0; i < names.length; i += NAMES_PER_WRITE)
     await write("add", TASK_LIMITS.keepForMs.max, names.slice(i, i + NAMES_PER_WRITE), options);
-  // If the whole database fits in one page, scan it every time to keep the list exact.
+  // Save the scan's progress, unless the whole database fit in this one page. A database that small is rescanned every
+  // time, which keeps the list exact.
   if (from !== "0" || cursor !== "0") await write("scanned", SCANNED_MS, [cursor], options);
   return { names, cursor };
 }

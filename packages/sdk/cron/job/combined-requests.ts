@@ -23,12 +23,15 @@ export function combinedRequests(
   const separate = separateRequests(context, plan);
   // A per-occurrence lock is in a different cluster slot from the job's records.
   if (plan.params.lock === "task" && !hasOneSlot(database.store)) return separate;
-  // A start counts as an attempt even if its response is lost. If only one attempt is allowed, don't start it until the
-  // store has responded to an earlier request.
+  // A begin uses up an attempt even if its response is lost. If only one attempt is allowed, use separate requests, so
+  // that begin is sent only after the store has responded to an earlier request.
   if (plan.params.attempts === 1) return separate;
   let canCombine = true;
 
-  /** Rethrows unless the error means the store needs separate requests, in which case nothing was changed. */
+  /**
+   * Switches to separate requests if the error means that the store needs them. Such an error leaves the store
+   * unchanged. Rethrows any other error.
+   */
   function stopCombining(error: unknown): void {
     if (!isUnsupportedCommand(error) && !detectCrossSlot(database.store, error)) throw error;
     canCombine = false;
@@ -50,7 +53,8 @@ export function combinedRequests(
       if (work.state === "began") throw unknownStateError();
       return needsLock(work) ? { lease } : work;
     }
-    // The attempt has already begun, so `send` only adds the job to the job list, now that the lease is being renewed.
+    // The attempt has already begun, so `send` only adds the job to the job list. That write is deferred to `send` so
+    // that it happens while the lease is being renewed.
     const send = async (begin: BeginAsk, options: RunOptions) => {
       if (work.isUnlisted) await commands.listJob?.(begin, options);
       return work;

@@ -88,7 +88,8 @@ async function reopen(context: Context, { task, plan, fingerprint }: ParsedRun):
   const { commands } = context;
   if (!commands.reopen)
     throw invalid('"force" needs backend.commands.reopen. Implement that method, or pass a new occurrence.');
-  // An occurrence with this ID may belong to a different schedule.
+  // Check the fingerprint before reopening, because the stored occurrence with this ID may belong to a different
+  // schedule.
   const known = fingerprint === "" ? undefined : await createStartRequests(context, plan).precheck();
   if (known?.state === "mismatch") throw mismatchError(plan);
   await commands.reopen({ ...task, force: true }, startOptions(context, plan));

@@ -16,7 +16,7 @@ export interface Delivery {
   readonly fired: Schedule | undefined;
   /** Time since the latest scheduled time. Set only if the call doesn't match one. */
   readonly lateMs?: number;
-  /** Set if the call specified no time zone and was assumed to be scheduled in a different one. */
+  /** Set if the call specified no time zone, and its timing suggests that the scheduler uses a non-default zone. */
   readonly isGuessed?: boolean;
   /** Set for plain-interval jobs, which specify neither an occurrence nor a schedule. */
   readonly isTick?: boolean;
@@ -40,8 +40,8 @@ export function identify(options: CronRunOptions, wallMs: number, origin: Origin
   const schedule = fired ?? declared;
   if (!schedule) return identifyTick(options, wallMs);
   const time = deriveTime(schedule, wallMs, skewMs);
-  // Forced runs and late deliveries aren't expected to match the schedule: a forced run is manual, and a scheduler's
-  // delay says nothing about its time zone.
+  // Skip the time zone guess and the lateness check below. A forced run is manual, so it isn't expected to match the
+  // schedule. With `mayBeLate`, a delay says nothing about the scheduler's time zone.
   if (options.force || origin.mayBeLate) return { occurrence: occurrenceAt(time), schedule, fired };
   const lateMs = wallMs - time;
   const hasExplicitZone = schedule.hasOwnZone || (options.timeZone !== undefined && !origin.isZoneAssumed);
@@ -64,7 +64,8 @@ function identifyExplicit(options: CronRunOptions, explicit: Occurrence): Delive
   const { scheduledAt } = explicit;
   const { declared, fired } = parseSchedules(options, scheduledAt === undefined ? "id" : "time");
   if (scheduledAt === undefined) return { occurrence: explicit, schedule: fired ?? declared, fired };
-  // If the expression doesn't match this time, it fired in an unspecified time zone, so the status must not use it.
+  // Prefer the expression that fired, but only if it matches `scheduledAt`. A mismatch means it fired in an unspecified
+  // time zone, so the job's status must not use it.
   const schedule = fired && matchTime(fired, scheduledAt) !== undefined ? fired : declared;
   const time = schedule && matchTime(schedule, scheduledAt);
   return { occurrence: occurrenceAt(time ?? scheduledAt), schedule, fired };

@@ -71,8 +71,8 @@ export type Outcome<T> = Named &
 type WithoutNames<T> = T extends unknown ? Omit<T, "job" | "occurrence"> : never;
 
 /**
- * A call this close to a success is a duplicate, however late both are, because machines sharing a crontab fire
- * together.
+ * A call within this time of a successful run counts as its duplicate, even if both are far behind schedule. Machines
+ * that share a crontab fire together.
  */
 const DUPLICATE_WINDOW_MS = 15 * MINUTE_MS;
 
@@ -103,7 +103,8 @@ export function toOutcome<T>(
       const { remembered, attempt, endedAt, waited } = runResult;
       const result = decodeResult(runResult.result, runResult.resultTypes) as T | undefined;
       if (waited) return { outcome: "waited", result, remembered, attempt };
-      // An off-schedule call with its own occurrence (no `scheduledAt`) can only have found a duplicate of itself.
+      // An occurrence without `scheduledAt` isn't shared with a scheduled run, so the success that this call found must
+      // come from a duplicate of this call.
       const isDuplicate =
         run.occurrence.scheduledAt === undefined || Math.abs(wallMs - endedAt) < DUPLICATE_WINDOW_MS;
       return {

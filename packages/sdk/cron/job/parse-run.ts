@@ -91,7 +91,7 @@ function createPlan(input: CronRunOptions, task: JobTask, firing: Firing, wallMs
       scheduledAt: occurrence.scheduledAt ?? null,
       schedule: schedule?.text ?? null,
       timeZone: schedule?.timeZone ?? null,
-      // Legacy: services up to 9f9c896a reject unknown fields.
+      // Legacy: omit this field unless it's set, because services up to 9f9c896a reject unknown fields.
       ...(missedAfterMs !== undefined && { missedAfterMs }),
       metadata: input.metadata ?? null,
       fingerprint,
@@ -100,7 +100,8 @@ function createPlan(input: CronRunOptions, task: JobTask, firing: Firing, wallMs
     budget: {
       ...plan.budget,
       waiting: maxWaitRequests ?? plan.budget.waiting,
-      // A wrapper's default wait is sized for waiting on another run, so it would space outage retries minutes apart.
+      // During an outage, retries are normally spread over the whole wait. A wrapper's default wait is long enough for
+      // another run to finish, which would put them minutes apart, so spread them over `JOB_START_MS`.
       ...(origin.waitsUntilNextTime && { outageMs: JOB_START_MS }),
     },
     waitMs: Math.min(plan.waitMs, longestWaitMs(firing, wallMs)),

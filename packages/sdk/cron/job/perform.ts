@@ -93,7 +93,7 @@ async function waitForLock<T>(delivery: DeliveryState<T>): Promise<RunResult<T> 
     // through the wait, then acquire with `waitMs: 0`, which uses the normal timeout.
     const isShort = remainingWaitMs() < MIN_WAIT_MS;
     if (isShort) await sleep(context.clock, remainingWaitMs(), plan.signal);
-    // A timer can fire early, so the remaining time may still be above 0.
+    // After the sleep, use 0 explicitly. A timer can fire early, so `remainingWaitMs()` may still be above 0.
     const waitMs = isShort ? 0 : remainingWaitMs();
     const options = { ...leaseOptions(plan), waitMs, ...(isLimited && { maxRequests }) };
     return await context.locks.acquire(plan.lockName, options);
