@@ -51,7 +51,8 @@ export function variableNames(variables: object): string[] {
 }
 
 function trimInvisible(text: string): string {
-  // Compiling a regex with Unicode properties uses a noticeable share of a Worker's CPU time.
+  // Skip the regex below for plain ASCII. It uses Unicode properties, so compiling it takes a noticeable share of a
+  // Worker's CPU time.
   if (!/[^!-~]/.test(text)) return text;
   return text.replace(/^[\s\p{Cf}]+|[\s\p{Cf}]+$/gu, "");
 }

@@ -16,7 +16,8 @@ local Lock = require('locks.lock')
 local Recent = require('locks.recent')
 
 local kind, capacity, call_id = ARGV[1], tonumber(ARGV[2]), ARGV[3]
--- The call ID is stored in `record.broken`. No attempt ID starts with "=".
+-- To detect retries, the call ID is added to `record.broken`, which also lists attempt IDs. The "=" prefix
+-- keeps them apart, because no attempt ID starts with "=".
 local call_mark = '=' .. call_id
 
 local lock, rejection = Lock.read_as(Lock.keys(1), kind, capacity)

@@ -30,7 +30,8 @@ local candidate = Waiter.decode(ARGV[1])
 local client = { new_epoch = ARGV[2], recovery_ms = tonumber(ARGV[3]), restarts = ARGV[4] }
 local proposed_fence = tonumber(ARGV[5])
 
--- Ignore proposed tokens further ahead of the clock than this, since the record would be kept that long.
+-- Ignore a proposed token that's more than this far ahead of the server's clock. A record is kept until the
+-- clock passes its token, so such a token would keep the record around too long.
 local MAX_AHEAD_MICROS = 10000000
 
 -- Returns the vote held by another try from the same client, or nil.
@@ -67,7 +68,8 @@ end
 -- the proposal, the client can skip write-back.lua.
 local function choose_fence(member, lock)
   local latest = math.max(lock.record.fence, member.min_fence)
-  -- If the clock moved backward, a lock whose record is gone may have had any token this server issued.
+  -- A lock with no record may have had one that's now gone. If the clock has moved backward, that record's
+  -- token could be ahead of it, so start above every token this server has issued.
   if lock.is_new then latest = math.max(latest, member.max_fence) end
   if proposed_fence > Clock.micros() + MAX_AHEAD_MICROS then return math.max(latest + 1, Clock.micros()) end
   return math.max(latest + 1, proposed_fence)
@@ -88,7 +90,8 @@ local function give_votes(member, locks)
   return reply
 end
 
--- Handles a retry, possibly from another client. As with any acquire, "granted" means the full TTL from now.
+-- Handles a retry of an attempt that already has the votes. The retry may come from another client. Extends
+-- the votes, because "granted" always means the full TTL from now.
 local function confirm_votes(member, locks)
   local owner = Holders.find(locks[1], candidate.attempt).owner
   local reply = { member.epoch, 'granted', candidate.ttl_ms, owner, Clock.now() }
@@ -114,7 +117,7 @@ for i = 1, Lock.count() do
   local lock, rejection = Lock.read_as(Lock.keys(i), 'mutex', 1)
   if not lock then return rejection end
   Handover.catch_up(lock)
-  -- An unused name must not become a mutex unless it's acquired.
+  -- Don't save an unused name yet. Saving would make it a mutex even if this try never acquires it.
   if not lock.was_unused then Commit.run(lock) end
   if has_ended(lock) then return { member.epoch, 'ended' } end
   -- Remove any vote left by an earlier try that failed, whose withdrawal hasn't reached this server.

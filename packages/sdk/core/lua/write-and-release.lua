@@ -58,8 +58,9 @@ local function write_if_unchanged(begin, was_stopped)
     begin()
     if write() then return 'written' end
   end
-  -- Unless an earlier execution was interrupted, this is a conflict even if the key holds the new value: two
-  -- clients incrementing a counter write the same value.
+  -- Report a conflict even if the key already holds the new value, because another client may have written
+  -- it (two clients incrementing a counter write the same value). The exception is a retry after an
+  -- interrupted execution, which may have done the write itself.
   if not was_stopped then return 'conflict' end
   if is_new_value() then return 'written' end
   return 'uncertain'

@@ -12,11 +12,14 @@ const FAR_HEARTBEAT_MS = 1000;
 const MAX_HEARTBEAT_MS = 100_000;
 /** When a lease ends, successive waiters stagger their polls by this fraction of the claim window. */
 const STAGGER_FRACTION = 1 / 20;
-/** The stagger grows with queue position, doubling at this one. */
+/**
+ * The gap between successive waiters' polls grows with queue position. At about this position, the total delay is twice
+ * what a fixed gap would give.
+ */
 const STAGGER_DOUBLES_AT = 20;
 /**
- * Without notifications: estimated time per queue position, and the backoff factor when a poll shows no
- * progress.
+ * Used when polling without notifications. `PER_POSITION_MS` is the estimated time to advance one queue position.
+ * `growth` multiplies the delay each time a poll shows no progress.
  */
 const PER_POSITION_MS = 40;
 const NORMAL = { firstMs: PER_POSITION_MS, growth: 1.5 };
@@ -41,9 +44,9 @@ export interface PollSchedule {
 }
 
 /**
- * Polling schedule with notifications. The first waiter polls when the current lease ends; the others are
- * notified on reaching the front. In case the waiters ahead died with the holder, they also poll at staggered
- * times, at most one TTL plus half a claim window after the lease ends.
+ * Polling schedule with notifications. The first waiter polls when the current lease ends. The others are notified when
+ * they reach the front, but they also poll at staggered times in case the holder and the waiters ahead all died. Those
+ * polls come at most one TTL plus half a claim window after the lease ends.
  */
 export function notifiedSchedule(
   clock: Clock,
@@ -73,7 +76,10 @@ function heartbeatMs(position: number): number {
 /** Minimum delay after a failed poll, even if the lock should be free by now. */
 const MIN_FAILED_POLL_DELAY_MS = 200;
 
-/** Assumed state after a failed poll. The next poll must arrive before the server deletes the queue. */
+/**
+ * The state to assume after a failed poll. Capping the position shortens the delay, so the next poll arrives before the
+ * server deletes the idle queue.
+ */
 export function afterFailedPoll(state: QueueState): QueueState {
   const freeInMs = Math.max(state.freeInMs, MIN_FAILED_POLL_DELAY_MS);
   return { ...state, position: Math.min(state.position, FRONT), freeInMs };
@@ -84,11 +90,14 @@ const TYPICAL_MOVE_MS = 150;
 const FASTEST_MOVE_MS = 10;
 
 /**
- * How long to wait for a notification before polling for a grant published before the stream opened. The
- * stream opens `subscribeLagMs` after the waiter joins the queue. The delay scales with queue position, so most
- * waiters are notified first and never poll. A waiter that may already have been granted the lock polls
- * within half a claim window of joining. For the rest, the poll only detects dead waiters ahead. If one
- * release can admit multiple waiters, pass position 1 for each.
+ * The delay before a catch-up poll. A waiter's stream opens `subscribeLagMs` after it joins the queue, so it misses any
+ * grant published in that gap. The catch-up poll finds such a grant.
+ *
+ * The delay scales with queue position, so most waiters are notified first and never poll. A waiter close enough to the
+ * front to have been granted the lock during the gap polls within half a claim window of joining. For waiters further
+ * back, the poll only detects dead waiters ahead.
+ *
+ * If one release can admit multiple waiters, pass position 1 for every waiter.
  */
 export function catchUpDelayMs(claimMs: number, position: number, subscribeLagMs: number): number {
   const mayBeGranted = (position - 1) * FASTEST_MOVE_MS <= subscribeLagMs;

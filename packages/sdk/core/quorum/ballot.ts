@@ -11,7 +11,8 @@ import { type Candidate, raiseFences, requestVote, type Vote, type VoteResult } 
 export type Voter = Extract<Vote, { vote: "yes" }> & { readonly node: QuorumNode };
 
 /**
- * After a node votes no, a try waits for slow nodes for at least `SLOW_MS`, or `SLOW_FACTOR` times its elapsed time.
+ * After a node votes no, a try keeps waiting for slow nodes. It allows them at least `SLOW_MS`, or `SLOW_FACTOR` times
+ * the try's elapsed time if that's longer.
  */
 const SLOW_MS = 30;
 const SLOW_FACTOR = 3;
@@ -63,7 +64,8 @@ export class Ballot {
     for (const node of nodes) this.#pending.add(this.request(node));
     do {
       const voters = this.#countVoters();
-      // If an earlier try won, its lease already has fencing tokens. Wait for every response to determine them.
+      // If the voters belong to an earlier try, that try's lease already has fencing tokens. Wait for every node's
+      // response to find out what they are.
       const isComplete = voters[0]?.owner === this.#candidate.claim.owner || this.votes.size === nodes.length;
       if (voters.length >= majority && isComplete) return voters;
     } while (await this.#waitForReply());
@@ -88,7 +90,7 @@ export class Ballot {
     this.#round.decided();
   }
 
-  /** How long a slow but healthy node may take to respond again. */
+  /** How long to allow a slow but healthy node to respond to a follow-up request. */
   slowReplyMs(): number {
     return SLOW_FACTOR * Math.max(this.#elapsedMs(), SLOW_MS);
   }
@@ -100,7 +102,8 @@ export class Ballot {
     if (!this.#client.writeBack || differences.every((difference) => difference === 0)) {
       this.#recorded.set(node, true);
     } else if (differences.some((difference) => difference > 0)) {
-      // A late vote with a greater token means other leases may have been granted in between.
+      // This vote arrived after the tokens were chosen and has a greater one. Other leases may have been granted in the
+      // meantime, so don't count this node.
       this.#recorded.set(node, false);
     } else {
       const voted = { ...this.#candidate, claim: { ...this.#candidate.claim, owner: vote.owner } };
@@ -141,12 +144,14 @@ export class Ballot {
     const votes = [...this.votes.values()].map(({ vote }) => vote);
     const isRejected = votes.includes("no");
     if (!this.#canWin()) {
-      // Wait briefly after a "no" or "ended" vote, because each missing response costs a request to withdraw the vote.
-      // Otherwise, report the errors immediately.
+      // This try has lost. After a "no" or "ended" vote, wait briefly for the remaining responses, because every node
+      // that hasn't responded must be sent a withdrawal. With no such vote, errors caused the loss, so report them
+      // immediately.
       return isRejected || votes.includes("ended") ? this.#elapsedMs() * SETTLING_SHARE : 0;
     }
     if (!isRejected || votes.length < majority) return Number.POSITIVE_INFINITY;
-    // Another client probably holds the lock, and this try's votes are blocking others.
+    // A node voted no, so another client probably holds the lock. Limit the wait, because the votes that this try has
+    // collected block other clients.
     const typicalMs = nodes.map((node) => (this.votes.has(node) ? 0 : (node.latencyMs ?? 0)));
     return this.#waitFactor * Math.max(SLOW_FACTOR * this.#elapsedMs(), SLOW_MS, 2 * Math.max(...typicalMs));
   }

@@ -8,7 +8,10 @@ import type { VoteResult } from "./vote.ts";
 export type Outcome =
   | Extract<AcquireAllReply, { status: "granted" | "ended" }>
   | (Extract<AcquireAllReply, { status: "held" }> & {
-      /** The first node that rejected the try. Set if a majority rejected it or only this node was asked. */
+      /**
+       * The first node that rejected the try. Set only if a majority rejected the try, or if this was the only node
+       * contacted.
+       */
       readonly rejectedBy: QuorumNode | undefined;
     });
 

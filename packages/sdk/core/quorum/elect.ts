@@ -37,7 +37,8 @@ export async function elect(
     throw error;
   }
   if (outcome.status === "granted" && outcome.owner === candidate.claim.owner) return outcome;
-  // Either this try failed or an earlier try of the same attempt holds the lease.
+  // Withdraw this try's votes. They aren't needed, because either the try failed or an earlier try of the same attempt
+  // holds the lease.
   const unsettled = await withdrawVotes(client, candidate, ballot, options.signal);
   return outcome.status === "held" ? { ...outcome, unsettled } : outcome;
 }
@@ -61,8 +62,9 @@ async function win(client: QuorumClient, candidate: Candidate, ballot: Ballot): 
 }
 
 /**
- * A new lease gets the greatest token any voter has for any of its locks. The holder sends that one token with every
- * write, so every lock must record it. An existing lease keeps the tokens that a majority recorded.
+ * Chooses each lock's fencing token. A new lease uses one token for all its locks, because the holder sends a single
+ * token with every write. That token is the greatest that any voter has for any of the locks. A lease won by an earlier
+ * try keeps the tokens that a majority recorded.
  */
 function chooseFences(
   { majority }: QuorumClient,

@@ -36,8 +36,8 @@ export async function extend(
   };
   const polling = poll(client, { count: leases.length, retries: 0, send }, options);
   /**
-   * Restores leases that the majority has but this node lacks. The node may respond before or after the result is
-   * known.
+   * Restores leases that the majority has but this node lacks. The node may have responded before the majority's result
+   * was known, so this waits for that result first.
    */
   async function restore(node: QuorumNode, numbers: readonly number[]): Promise<void> {
     const { results } = await polling;
@@ -55,8 +55,9 @@ export async function extend(
 }
 
 /**
- * Regains the vote of a node that lacks a majority-held lease because it lost its data or was unreachable. Otherwise a
- * long-lived lease would lose a vote with each replaced node and eventually lose its majority.
+ * Requests a new vote from a node that's missing a lease the majority holds. That happens when the node lost its data
+ * or was unreachable. Without this, a long-lived lease would lose a vote with each replaced node and eventually lose
+ * its majority.
  *
  * @param holding - A node that knows the lease's fencing token and metadata.
  */

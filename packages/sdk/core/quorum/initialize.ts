@@ -31,7 +31,7 @@ export async function foundQuorum(stores: readonly Store[], options: FoundingOpt
   const { namespace = "holdfast", ...rest } = options;
   checkNamespace(namespace);
   checkKnown(rest, ["nodeTimeoutMs", "restarts", "labels", "waitUntil", "clock"], "foundQuorum option");
-  // This waits for every node, so it needs no `waitUntil`.
+  // `foundQuorum` waits for every node and leaves no background work, so `waitUntil` can be a no-op.
   const defaults = { nodeTimeoutMs: 5000, waitUntil() {} };
   // Nodes keep the greatest `maxTtlMs` they've seen, so pass the minimum. Clients supply the real value later.
   const parsed = createQuorum("foundQuorum", stores, { ...defaults, ...rest, maxTtlMs: MIN_TTL_MS });

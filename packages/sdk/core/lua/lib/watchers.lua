@@ -1,6 +1,7 @@
 -- Ensures that a live waiter polls when the current lease expires, in case the holder died. Every poll is
--- billed, so normally only the first waiter does. If it may be dead too, a waiter from another client (the
--- backup) is also notified. The other waiters poll later, staggered by position (poll-schedule.ts).
+-- billed, so normally only the first waiter polls at that time. If the first waiter may be dead too, a
+-- waiter from another client (the backup) is also notified. The remaining waiters poll later, staggered by
+-- position (poll-schedule.ts).
 local Holders = require('locks.holders')
 local Limits = require('locks.limits')
 local Lock = require('locks.lock')
@@ -18,29 +19,31 @@ local CONFIRM_FRACTION = 1 / 4
 
 local function has_outlook_changed(lock)
   local before, after = lock.outlook_before, Lock.outlook(lock.record)
-  -- `first` is the same table unless Queue.set_first has replaced it.
+  -- Comparing `first` by identity works because the table only changes when Queue.set_first replaces it.
   return after.first ~= before.first
     or after.next_change ~= before.next_change
     or after.overflow_weight ~= before.overflow_weight
     or after.roll_call_since ~= before.roll_call_since
 end
 
--- Whether the caller is queued behind what looks like a dead waiter's reservation. If so, the watchers are
--- notified again, because the caller may have missed a backup notification while its stream was opening.
+-- Whether the caller is queued behind what looks like a dead waiter's reservation. If so, Watchers.notify
+-- repeats its notifications. The caller may have been chosen as the backup while its stream was still
+-- opening, and missed the message.
 local function is_caller_stuck(lock)
   if not lock.caller_position then return false end
   local claim_ms = lock.caller.claim_ms
   local is_confirmation_overdue = Holders.last_granted_ago(lock.record) > claim_ms * CONFIRM_FRACTION
-  -- A reservation has at most one claim window left. A confirmed lease about to expire looks the same, but
-  -- that only costs an extra message.
+  -- A reservation never has more than one claim window left. A confirmed lease that's about to expire also
+  -- passes this check, but that mistake only costs an extra message.
   return is_confirmation_overdue and Holders.free_in(lock) <= claim_ms
 end
 
 -- Up to this position, a waiter polls unprompted within one claim window after the lease ends.
 local NEAR_FRONT = 10
 
--- Whether the caller is far back and all waiters ahead of it belong to one other client. If that client also
--- holds the lock and dies, nobody ahead is left to poll, so the caller must watch the lease.
+-- Whether the caller is far back in the queue and every waiter ahead of it belongs to a single other client.
+-- If that client also holds the lock and dies, nobody ahead is left to poll. The caller must then be the one
+-- to poll when the lease expires.
 local function is_caller_behind_one_client(lock)
   local first, position = lock.record.first, lock.caller_position
   if not position or position <= NEAR_FRONT then return false end
@@ -58,8 +61,8 @@ local function is_caller_behind_one_client(lock)
   return true
 end
 
--- Milliseconds until the backup should poll: the first waiter's remaining response time during a liveness
--- check, or otherwise the time until the lock may be free.
+-- Milliseconds until the backup should poll. Normally that's when the lock may be free. During a liveness
+-- check, it's when the first waiter's time to respond runs out.
 local function backup_polls_in(lock)
   if lock.record.roll_call_since > 0 and not lock.is_unfinished then
     return Liveness.remaining_ms(lock.record)

@@ -53,8 +53,9 @@ local function store_receipt(status, expires_at)
   redis.call('SET', KEYS[#KEYS], status, 'PX', Form.digits(expires_at + SPARE_MS - Clock.now()))
 end
 
--- Returns the lease's holder if the lease is still valid, or nil. The fencing token must match too, because
--- a different token means the lock's data was lost and the lock was then granted to a delayed request.
+-- Returns the lease's holder if the lease is still valid, or nil. The fencing token must match too. If the
+-- server loses the lock's data, a delayed request can acquire the lock again with the same attempt and
+-- owner, and only the token shows that it's a different lease.
 local function find_holder(lock, lease)
   local holder = lock and Holders.find_own(lock, lease.attempt, lease.owner)
   if holder and holder.fence == lease.fence and holder.expires_at > Clock.now() then return holder end
