@@ -109,7 +109,7 @@ export function latch(
 
     try {
       do {
-        // Even in a short wait, the first poll gets at least the timeout used for `waitMs: 0`.
+        // The first poll gets at least `SINGLE_POLL_LIMIT_MS`, even if the wait is shorter.
         const leastMs = remaining === undefined ? SINGLE_POLL_LIMIT_MS : 0;
         const budgetMs = Math.max(Math.min(leftMs(), POLL_LIMIT_MS), leastMs);
         const sentAt = instant(clock);
@@ -121,7 +121,8 @@ export function latch(
           ? HEARTBEAT_MS * (0.75 + randomFraction(clock) / 4)
           : polling.next({ position: remaining, freeInMs: Number.POSITIVE_INFINITY });
         const lastPollInMs = msUntilLastPoll(leftMs(), elapsedMs(clock, sentAt));
-        // Poll before an open latch can be deleted, in case a notification is lost.
+        // Poll at least every `keepMs / 3`. Otherwise, if a notification is lost, the latch could open and be deleted
+        // between two polls.
         await inbox.next(Math.min(pauseMs, keepMs / 3, lastPollInMs), signal);
       } while (leftMs() > 0);
     } catch (error) {

@@ -32,9 +32,9 @@ const NO_RETRIES: RetryWindow = { retryWhile: () => false };
 const USAGE = "lockedIfPossible(locks, name, options, fn)";
 /** The shortest time limit for a request: one slow round trip. */
 const MIN_LIMIT_MS = 500;
-/** A call that ends this long after its time limit was held up by a blocked thread or a Worker's stale clock. */
+/** If a call overruns its time limit by more than this, a blocked thread or a Worker's stale clock delayed it. */
 const LATE_MS = 250;
-/** How many times the check starts over because this process was held up. After that, the call rejects. */
+/** How many times outage detection restarts after a call overruns by `LATE_MS`. After that, the error is thrown. */
 const MAX_RESTARTS = 3;
 
 /**
@@ -88,8 +88,9 @@ export async function lockedIfPossible<T>(
 }
 
 /**
- * Runs `fn` under the lock, or returns the outage that prevented it. An outage takes two failed calls in a row, because
- * a blocked thread or a Worker's stale clock can use up the time limit of one call without leaving a trace.
+ * Runs `fn` under the lock, or returns the outage that prevented it. Two `locks.request` calls in a row must fail to
+ * count as an outage. One isn't enough, because a blocked thread or a Worker's stale clock can use up a call's time
+ * limit undetected.
  */
 async function requestUnlessDown<T>(
   locks: Pick<Mutexes, "request">,
@@ -99,8 +100,8 @@ async function requestUnlessDown<T>(
   fn: Work<T>,
 ): Promise<{ readonly result: T } | { readonly outage: HoldfastError }> {
   const started = instant(systemClock);
-  // Only the first call uses `attemptId`. A failed call is canceled in the background by its ID, which would end a
-  // later lease with the same ID.
+  // Only the first `locks.request` call uses `attemptId`. A failed call is canceled in the background by its ID. If a
+  // later call reused the ID, that cancellation would end its lease.
   const { attemptId: _, ...reusable } = input;
   const remaining = (): RequestOptions =>
     input.waitMs === undefined
@@ -117,7 +118,7 @@ async function requestUnlessDown<T>(
     const retryWindow: RetryWindow = {
       budgetMs: limitMs,
       attemptMs: limitMs,
-      // With `patienceMs`, the store would split the time among retries, leaving each too short for a slow response.
+      // Unset, or the store would split `limitMs` among retries, leaving each too short for a slow response.
       patienceMs: undefined,
       onRetry: () => (wasRetried = true),
       onBusy: () => (hasResponded = true),
@@ -147,11 +148,12 @@ async function requestUnlessDown<T>(
     const { error, wasRetried, tookMs } = tried;
 
     if (isExhausted(error)) {
-      // A full database rejects joining the queue, but can still tell a non-waiting call that the lock is held.
+      // A full database can't add a waiter to the queue, but it can still report that the lock is held. Check that with
+      // a non-waiting call before failing open.
       const probe = await tryWithin(answerWithinMs, { ...reusable, waitMs: 0 }, NO_RETRIES).catch(
         (thrown) => {
-          // `timeout` means the lock is held. Like `request`, throw the original error, which says why this call can't
-          // wait.
+          // A `timeout` from the probe means the lock is held. Throw the first call's `refused` error, as `request`
+          // would, because it explains why the caller can't wait for the lock.
           throw !hasRun && hasCode(thrown, "timeout") ? error : thrown;
         },
       );
@@ -160,7 +162,8 @@ async function requestUnlessDown<T>(
       return { outage: error };
     }
     if (!isDown(error)) {
-      // A temporary failure such as a rate limit gets the rest of the wait, as in `request`.
+      // This isn't an outage. After a temporary failure such as a rate limit, keep trying for the rest of `waitMs`, as
+      // `request` does.
       const rest = remaining();
       if (!isTemporary(error) || (rest.waitMs !== undefined && rest.waitMs <= 0)) throw error;
       return { result: await locks.request(name, rest, fn) };
@@ -171,8 +174,8 @@ async function requestUnlessDown<T>(
     } else if (confirmWithinMs) {
       return { outage: error };
     } else {
-      // If the call was retried, its last retry may have timed out only because it had little time left. In that case,
-      // the confirming call gets the full time limit.
+      // Confirm the outage with a second call, normally with a shorter time limit. If the first call was retried, use
+      // the full limit, because the last retry may have timed out only for lack of time.
       confirmWithinMs = wasRetried ? answerWithinMs : Math.max(answerWithinMs / 4, MIN_LIMIT_MS);
       // Wait out the rest of `answerWithinMs`, so that fast failures don't make a brief interruption look like an
       // outage.

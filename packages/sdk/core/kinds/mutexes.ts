@@ -104,7 +104,7 @@ export function createMutexes(options: LocksOptions = {}): Mutexes {
   return createMutexesFor("createMutexes", options);
 }
 
-/** Like `createMutexes`, but messages name `apiName`, the calling public function or class. */
+/** Like `createMutexes`, but messages refer to `apiName`, the function or class that the user called. */
 export function createMutexesFor(apiName: string, options: LocksOptions): Mutexes {
   const connection = connectToStore(apiName, options, leaseCommands);
   return mutexes(createContext(connection, options));

@@ -9,7 +9,10 @@ export function isExhausted(error: unknown): error is HoldfastError {
   return hasCode(error, "refused") && (error.reason === "quota" || error.reason === "out-of-memory");
 }
 
-/** Whether the database seems down. A problem on the caller's side doesn't count, since others may hold the lock. */
+/**
+ * Whether the database seems down. A problem on the caller's side, such as a DNS error, doesn't count, because other
+ * clients may still reach the database and hold the lock.
+ */
 export function isDown(error: unknown): error is HoldfastError {
   return error instanceof OutageError && !isLocalProblem(error.cause);
 }

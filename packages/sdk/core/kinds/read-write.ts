@@ -47,10 +47,10 @@ export function readWriteLock(context: LocksContext, name: string): ReadWriteLoc
       );
     lease.checkHeld();
     context.closing.check();
-    // Use the lease's own client, because this one may use a different namespace or database.
+    // Use the client that owns the lease. The client in `context` may use a different namespace or database.
     const { commands } = lease.keeper;
     const sendNow = commands.convert?.bind(commands) as SendConvert;
-    // The store would reject an upgrade while this client is still releasing another read lease.
+    // Wait for this client's pending releases. The store would reject an upgrade while another read lease remains.
     const send: SendConvert = (...request) =>
       context.releases.after([name], undefined, () => sendNow(...request));
     await convert(send, lease.leaseState, mode).catch((error) => {

@@ -21,8 +21,9 @@ export function adopt(manager: LeaseManager, value: unknown, options: AdoptOptio
   const { renew = false } = checkKnown(options, ["renew"], "adopt option");
   const info = parseLeaseJSON(value);
   const maxHoldMs = parseMaxHoldMs(renew, info.ttlMs);
-  // `expiresAt` comes from another process's clock, so this deadline is only used to end a lease that's never extended.
-  // The lease was granted in the past, so it expires within one TTL unless the sender extended it further.
+  // `expiresAt` comes from another process's clock, so the holder can't rely on this deadline. It only serves to end a
+  // lease that's never extended. Allow at least one TTL, the most the lease can have left unless the sender extended it
+  // further.
   const { expiresAt } = value as LeaseJSON;
   const reportedMs = expiresAt - Math.max(manager.clock.wall(), info.acquiredAt);
   const ms = Math.max(reliableMs(info.ttlMs), Math.min(reportedMs, DAY_MS));

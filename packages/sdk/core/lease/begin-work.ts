@@ -18,8 +18,9 @@ const MIN_BLOCK_MS = 5;
 const MAX_BLOCKS = 1000;
 
 /**
- * Calls `work`, first extending the lease if other callbacks consumed much of its TTL. This isn't async because nothing
- * may run between the check and `work`. The caller must release the lease afterward, because `close()` waits for that.
+ * Calls `work`. If other callbacks blocked the thread for much of the lease's TTL, extends the lease first. This
+ * function isn't async, because nothing may run between that check and `work`. The caller must release the lease
+ * afterward, because `close()` waits for the release.
  *
  * @throws LockLostError if the lease has ended, or the error from extending it. In either case, `work` hasn't started.
  */
@@ -50,8 +51,8 @@ export async function beginStoredWork<T>(lease: Lease, work: () => Promise<T>): 
 }
 
 /**
- * Whether blocking callbacks explain the lease's lost time. Time lost to a slow network doesn't count, because an
- * extension would lose it again.
+ * Whether the lease has used up more of its TTL than usual because other callbacks blocked the thread. Time spent on a
+ * slow network doesn't count, because an extension would be just as slow.
  */
 function wasStalled({ keeper: { clock }, leaseState: state }: HeldLease): boolean {
   const ttlMs = state.allowedTtlMs(state.terms.ttlMs);

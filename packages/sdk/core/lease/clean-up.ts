@@ -43,7 +43,10 @@ interface Removal extends Task {
   readonly sendAlone: (options: RunOptions) => Promise<unknown>;
 }
 
-/** Per-request timeout. Even with maximum backoff, a request succeeds within 5 seconds after the store recovers. */
+/**
+ * The per-request timeout doubles after each failure, between these limits. Even with maximum backoff, a request
+ * succeeds within 5 seconds after the store recovers.
+ */
 const MIN_LIMIT_MS = 1000;
 const MAX_LIMIT_MS = 2500;
 
@@ -85,8 +88,8 @@ export function createCleanUp({
           inContext: captureContext(),
           leftMs: () => msUntil(clock, until),
           isUrgent: false,
-          // This delay exceeds the request timeout, so it only elapses if the runtime drops a request without settling
-          // it.
+          // Longer than the request timeout, so a resend only happens if the runtime drops a request and its promise
+          // never settles.
           resendAfterMs: () => 2 * MAX_LIMIT_MS,
           expire() {
             unfinished.delete(removal);

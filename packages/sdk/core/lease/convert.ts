@@ -23,7 +23,8 @@ const BEFORE_ALL_FENCES = 0;
 export function convert(send: SendConvert, lease: LeaseState, mode: LeaseMode): Promise<void> {
   return lease.inTurn(async () => {
     await fetchMode(send, lease, retryFor(lease.budgetMs()));
-    // An unanswered conversion may have changed the fencing token, so resend it first to learn the current token.
+    // If an earlier conversion got no response, it may have changed the fencing token. Resend that conversion first to
+    // learn the current token.
     const pendingMode = lease.unansweredConversion;
     if (pendingMode !== undefined && pendingMode !== mode) await sendConversion(send, lease, pendingMode);
     const status = await sendConversion(send, lease, mode);
@@ -45,7 +46,8 @@ async function sendConversion(send: SendConvert, lease: LeaseState, mode: LeaseM
   lease.unansweredConversion = mode;
   const options = retryFor(lease.budgetMs());
   const reply = await send(name, before.claim, fence, mode, weight, options).catch((error) => {
-    // Only roll back on `kind-mismatch`. After any other error, an earlier request may have converted the lease.
+    // Only undo the local mode change on `kind-mismatch`. After any other error, the store may have converted the lease
+    // on an earlier try.
     if (hasCode(error, "kind-mismatch")) {
       lease.recordMode(before.mode, before.weight, fence);
       lease.unansweredConversion = undefined;
@@ -59,11 +61,11 @@ async function sendConversion(send: SendConvert, lease: LeaseState, mode: LeaseM
 }
 
 /**
- * Fetches the mode and fencing token of a lease that another process may have converted. Calls can run concurrently, so
- * a lost request doesn't block renewal.
+ * Fetches the mode and fencing token of a lease that another process may have converted. Calls don't wait for each
+ * other, so one lost request doesn't block renewal.
  *
- * The store treats a conversion with an older fencing token as a retry: it changes nothing, and returns the current
- * token if the lease is in the given mode.
+ * It probes each mode by sending a conversion with an outdated fencing token. The store treats that as a retry: it
+ * changes nothing, and returns the current token if the lease is in that mode.
  */
 export async function fetchMode(send: SendConvert, lease: LeaseState, options: RunOptions): Promise<void> {
   if (!lease.needsModeCheck) return;

@@ -32,8 +32,8 @@ export interface Task {
 }
 
 /**
- * Consecutive failures of the lane or any of the tasks, whichever is highest. A custom scheduler may pass the object
- * form, which an earlier version used.
+ * The highest count of consecutive failures among the lane and the batch's tasks. A custom scheduler may pass the
+ * object form, which an earlier version used.
  */
 export type Failures = number | { readonly failures: number; readonly isResent: boolean };
 
@@ -53,7 +53,9 @@ interface Request {
 }
 
 export const MAX_BATCH_NAMES = 100;
-/** Shrinks the batch after a failure, in case its size or a single lock caused the failure. */
+/**
+ * Multiplies the batch size after a failure, in case the batch was too large or one of its locks caused the failure.
+ */
 const SHRINK_FACTOR = 1 / 10;
 /** Maximum concurrent requests while the store is responding. After a failure, the limit is one. */
 const MAX_REQUESTS = 8;
@@ -63,8 +65,8 @@ const MAX_REQUESTS = 8;
  * retried with backoff until it expires. While the store is unresponsive, the lane sends one request at a time,
  * regardless of the number of tasks.
  *
- * When an unanswered request becomes overdue, its tasks are resent but the request stays open. There's no way to tell a
- * lost request from a slow server until one of the two gets a response.
+ * When a request is overdue, the lane resends its tasks in a new request without canceling the original. The original
+ * may be lost or just slow, and there's no way to tell until one of the two requests gets a response.
  */
 export class Lane {
   readonly #clock: Clock;
@@ -109,7 +111,7 @@ export class Lane {
     this.#schedule();
   }
 
-  /** Defers the run so that tasks added together share a request. */
+  /** Defers `#run` so that tasks added together share a request. */
   readonly #schedule = (): void => {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
@@ -244,7 +246,7 @@ export class Lane {
   }
 }
 
-/** Whether any other request would have failed, too. */
+/** Whether the error affects the whole store, so a request with different tasks would have failed too. */
 function isOutage(error: unknown): boolean {
   if (hasCode(error, "refused")) return error.reason !== undefined && error.reason !== "too-large";
   return hasCode(error, "unavailable");

@@ -27,7 +27,7 @@ export function isAbortedByClose(signal: AbortSignal | undefined): boolean {
   return closeReasons.has(signal?.reason);
 }
 
-/** The lease through which `close()` aborted this signal, if any. */
+/** If `close()` aborted this signal, returns the lease whose signal it came from. */
 export function closedLeaseOf(signal: AbortSignal): LeaseState | undefined {
   return closeReasons.get(signal.reason);
 }
@@ -54,11 +54,11 @@ export class LeaseState {
    * Positive while a callback is running under the lease or its result is being stored. `close()` waits for this work.
    */
   openWork = 0;
-  /** Set while running a callback whose result will be stored. `close()` lets it finish before aborting the signal. */
+  /** Set while a callback runs whose result will be stored. `close()` then waits for it before aborting the signal. */
   storesResult = false;
   /**
-   * Abort functions for `once` calls and jobs that received this lease's signal. Those runs may finish even after
-   * `close()` aborts the signal.
+   * Abort functions for the `once` calls and jobs that use this lease's signal. When `close()` aborts the signal, they
+   * register here instead of aborting, which gives them time to finish.
    */
   readonly followers: Set<() => void> = new Set();
   /** The renewal limit. `isReached` means the latest extension lasts until that limit. */
@@ -157,7 +157,7 @@ export class LeaseState {
     return error;
   }
 
-  /** The time until the deadline, even if the holder may not rely on it. */
+  /** The time until the deadline, even for a lease that has ended or is unconfirmed. */
   leftMs(): number {
     return msUntil(this.#clock, this.#deadline);
   }
@@ -186,7 +186,8 @@ export class LeaseState {
 
   /** Records the remaining time reported for a request sent at `sentAt`. 0 means the store doesn't have the lease. */
   recordRemaining(sentAt: Instant, remainingMs: number): void {
-    // After a suspension, the lease may have expired locally before any timer fired. If so, it stays lost.
+    // If the process was suspended, the deadline may have passed before any timer fired. The lease then stays lost,
+    // whatever the store reports.
     if (this.#isConfirmed) this.expireIfDue();
     if (this.#end) return;
     if (remainingMs === 0) {
@@ -197,8 +198,9 @@ export class LeaseState {
   }
 
   /**
-   * Records that the store extended the lease. Another thread may have renewed it while this one was blocked. In that
-   * case, the lease was held continuously and stays active, unless its holder was already told it ended.
+   * Records that the store extended the lease. Unlike `recordRemaining`, this accepts a lease past its local deadline,
+   * because another thread may have renewed it while this thread was blocked. The lease was then held continuously, so
+   * it stays active unless its holder was already told it ended.
    */
   recordRenewal(sentAt: Instant, remainingMs: number): void {
     if (this.#end) return;
