@@ -44,7 +44,10 @@ export function separateRequests(context: Context, plan: Plan): JobRequests {
   };
 }
 
-/** Only the lock reveals whether a run recorded as running is still alive. */
+/**
+ * Whether to try the lock despite this rejection. A run recorded as running may have crashed, and only the lock reveals
+ * whether it's still alive.
+ */
 export function needsLock({ state }: StartRejection): boolean {
   return state === "running" || state === "busy";
 }

@@ -26,10 +26,11 @@ if Calls.is_over(call.task, args.call_id) then return { { 'skipped' }, { 'stale'
 
 local function precheck()
   local arrival = Begin.decode_args(unpack(ARGV, 6))
-  -- "running" and "busy" aren't final yet, because only the lock reveals whether another run is alive.
+  -- Don't record a skip for "running" or "busy" yet, because only the lock reveals whether another run is
+  -- alive.
   arrival.final_if_running, arrival.final_if_busy = false, false
-  -- Enforce the minimum time between starts on arrival only if the call would queue. Such a call could
-  -- otherwise just wait out that time.
+  -- The precheck enforces lockAtLeastForMs only for a call that would queue, because that call could
+  -- otherwise wait out the period and then run. For other calls, `begin` enforces it under the lease.
   if not would_queue then arrival.lock_at_least_ms = 0 end
   return Begin.reply({ args = arrival, task = call.task, job = call.job })
 end

@@ -29,8 +29,9 @@ if task.state == 'running' then
 end
 local reopened = { state = 'idle', attempts = 0, result = '', result_types = '' }
 reopened.interrupted = Form.flag(Task.was_interrupted(task))
--- Advancing the round makes a duplicate report of that success stale, so it can't close the task again. An
--- attempt that hasn't succeeded keeps its round, because it may still report success.
+-- When reopening a success, advance the round. A duplicate report of that success is then stale, so it can't
+-- mark the task succeeded again. An attempt that hasn't succeeded keeps its round, because it may still
+-- report success.
 if task.state == 'succeeded' then reopened.round = task.round + 1 end
 Task.write(task, reopened)
 return { 'reopened', now }

@@ -14,7 +14,8 @@ local Ttl = require('runs.ttl')
 local names_key, scan_key = KEYS[1], KEYS[2]
 local action, ttl_ms = ARGV[1], tonumber(ARGV[2])
 
--- Lists up to this size aren't checked. In longer lists, about one in this many names is stale.
+-- How many listed names to check for expiration when a new one is added. Lists up to this size aren't
+-- checked. In longer lists, the checks keep stale names to about one in this many.
 local NAMES_TO_CHECK = 16
 
 local function add_names(names)

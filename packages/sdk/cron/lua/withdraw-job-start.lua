@@ -22,7 +22,8 @@ if Task.is_running_for(task, call_id) then
   local attempt = { fence = task.fence, round = task.round }
   Finish.withdraw(attempt, task, Job.read(unpack(KEYS, 2)), ttl_ms)
 elseif not Calls.is_over(task, call_id) then
-  -- The start request may still be in flight.
+  -- The start request may still be in flight. Record that the call gave up, so the request is rejected if it
+  -- arrives.
   Calls.give_up(task, call_id, ttl_ms)
 end
 return 1

@@ -102,7 +102,10 @@ interface Platform {
   readonly maker: string;
   /** The platform's time limit per delivery, unless the app overrides it. */
   readonly limitMs: number;
-  /** Aborts before a known limit even with custom timing options, and reports why a handler never started. */
+  /**
+   * If true, a delivery aborts before its `knownLimit` even if the app set `lockAtMostForMs` or `waitMs`. The error
+   * also says why the handler never started.
+   */
   readonly enforcesLimit?: boolean;
   /** Options the platform sets for every scheduled delivery. Other options' limits depend on them. */
   readonly run: Pick<CronRunOptions, "lockAtMostForMs" | "dialect">;
@@ -179,7 +182,8 @@ export function createHandler(
       signal,
       throwOnFailure: false,
     };
-    // These options require a schedule, which a manual run may not have.
+    // `onMissed` and `timeZone` require a schedule, so they're dropped if there isn't one, as may happen in a manual
+    // run.
     const { onMissed: _onMissed, timeZone: _timeZone, ...unscheduled } = call;
     const { firedBy } = run;
     const start = (attempt: Run) => {
@@ -208,7 +212,8 @@ function checkOptions(apiName: string, options: CronHandlerOptions) {
   const known = checkKnown(options, [...CLIENT_OPTIONS, ...runOptions], `${apiName} option`);
   const { store: _store, env: _env, namespace: _namespace, host: _host, onEvent, ...named } = known;
   checkFunction("onEvent", onEvent);
-  // `undefined` would override the platform's default with `cron.run`'s.
+  // Drop `undefined` values. They would overwrite the platform's defaults, so `cron.run`'s defaults would apply
+  // instead.
   const userOptions: typeof named = Object.fromEntries(
     Object.entries(named).filter(([, value]) => value !== undefined),
   );

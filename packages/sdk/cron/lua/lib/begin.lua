@@ -72,7 +72,8 @@ end
 
 local function reply_without_lease(call)
   if call.args.held_for_task then return Refuse.as_running(call, Clock.now() + call.args.lock_at_most_ms) end
-  -- Only a call with a lease may declare a running attempt abandoned.
+  -- Skip this check if the task is recorded as running. Closing that attempt would mark it abandoned, which
+  -- only a call with a lease may do.
   if call.task.state ~= 'running' and has_no_attempt_left(call) then
     Start.close_previous_attempt(call)
     return Refuse.as_exhausted(call)
@@ -95,8 +96,9 @@ function Begin.reply(call)
   if task.state == 'succeeded' then return Refuse.as_succeeded(call) end
   if not call.job then return { 'newer', Clock.now() } end
   if task.state == 'running' and Task.is_same_attempt(args, task) then
-    -- This is a retry. The original request may have been interrupted before updating the job, and the client
-    -- never learned whether it must add the job to the list.
+    -- The client resent the request that started this attempt. The first execution may have been interrupted
+    -- before updating the job, so update it again. The client never learned whether it must add the job to
+    -- the job list, so tell it to.
     return Start.report(call, task, { must_be_listed = true })
   end
   if may_still_run(call) then return Refuse.as_running(call, task.deadline) end

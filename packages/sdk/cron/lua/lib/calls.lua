@@ -1,6 +1,6 @@
--- A request that both acquires the lock and starts an attempt has no fencing token to mark it as stale. If
--- delayed, it could use up an attempt that nobody runs. To prevent that, each task tracks the recent calls
--- that sent such a request.
+-- A late start request is normally recognized as stale by its fencing token. A request that both acquires
+-- the lock and starts an attempt has no token yet, so if it's delayed, it could use up an attempt that
+-- nobody runs. To prevent that, each task tracks the recent calls that sent such a request.
 local Recent = require('locks.recent')
 local Task = require('runs.task')
 local Ttl = require('runs.ttl')

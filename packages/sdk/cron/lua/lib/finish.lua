@@ -30,10 +30,12 @@ local function withdraw_from_job(attempt, task, job)
   if Task.is_same_attempt(attempt, task) then
     Runs.drop(job, { Runs.id(attempt) })
     if job.fence == attempt.fence then Job.forget_start(job) end
-    -- If an earlier attempt ran, lockAtLeastForMs still applies.
+    -- Lift the lockAtLeastForMs reservation only if this was the first attempt. If an earlier attempt ran,
+    -- the reservation still applies.
     if task.attempts == 1 and job.fence == attempt.fence then Job.end_reservation(job) end
   elseif task.state == 'running' then
-    -- This attempt's start was never recorded, so the previous attempt wasn't marked abandoned.
+    -- The withdrawn attempt's start was never recorded, so the running attempt is the previous one. A start
+    -- would have marked it abandoned, so do that here.
     Runs.record_end(job, Runs.id(task), { state = 'abandoned', ended_at = Clock.now() })
   end
 end
@@ -44,7 +46,8 @@ function Finish.withdraw(attempt, task, job, ttl_ms)
   Task.record_withdrawal(task, attempt, ttl_ms)
 end
 
--- A rejection doesn't count as an attempt. Anything else does, even if its start request never arrived.
+-- Returns the task's attempt count after this outcome. A rejection (such as a returned 429) doesn't count as
+-- an attempt. Any other outcome does, even if its start request never arrived.
 local function counted_attempts(args, task)
   local is_rejection = args.state == 'failed' and args.result_stored == 0
   if not is_rejection then return math.max(task.attempts, 1) end

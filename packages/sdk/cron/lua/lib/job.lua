@@ -7,7 +7,7 @@ local Ttl = require('runs.ttl')
 local Job = {}
 
 local JOB_FIELDS = {
-  -- Schedule fields, through `scheduled_until`. Unscheduled runs don't change them.
+  -- The fields from here to `scheduled_until` describe the schedule. Unscheduled runs don't change them.
   Hash.text('schedule', 'cron'),
   Hash.text('time_zone', 'zone'),
   Hash.number('scheduled_since', 'since'),
@@ -34,7 +34,8 @@ local JOB_FIELDS = {
   -- increment it.
   Hash.number('run_count', 'runs', 0),
   Hash.number('succeeded_at', 'success'),
-  -- The highest `counts_for` of any successful task. The most recent success may be for an earlier time.
+  -- The latest scheduled time (`counts_for`) of any successful task. It can't be taken from the most recent
+  -- success, which may be for an earlier scheduled time.
   Hash.number('succeeded_until', 'met'),
   -- When a run last failed. A crashed run has no known end, so its start time is used.
   Hash.number('failed_at', 'failure'),
@@ -75,9 +76,11 @@ function Job.forget_start(job)
   Hash.delete(job.key, JOB_FIELDS, { started_at = true })
 end
 
--- Adds the start of a run under the job's lock to `changes`. A new lease proves that the previous run is
--- over. If no run has ended since that run started, it crashed. This is the only durable record of the crash,
--- because the history may drop the run before anyone looks.
+-- Adds the start of a run under the job's lock to `changes`.
+--
+-- Also detects whether the previous run crashed. A new lease proves that the previous run is over, so if no
+-- success or failure was recorded since it started, it crashed. `failed_at` is then the only durable record
+-- of the crash, because the history may drop the run before anyone looks.
 function Job.add_start(job, changes, attempt)
   if attempt.fence < job.fence then return end
   changes.fence = attempt.fence

@@ -24,8 +24,9 @@ local function record_skip(call, reason)
   Runs.trim(call.job)
 end
 
--- Returns when a rejected call can start: `free_at`, plus time for the other rejected occurrences. Schedulers
--- retry only a few times, so runs rejected together must not retry together.
+-- Returns when a rejected call can start: `free_at`, plus lockAtMostForMs for each other rejected
+-- occurrence. This staggers the retries. Schedulers retry only a few times, so occurrences that kept
+-- colliding would run out of retries.
 local function next_turn(call, free_at)
   local others = math.max(Runs.count_refused_occurrences(call.job) - 1, 0)
   return free_at + others * call.args.lock_at_most_ms

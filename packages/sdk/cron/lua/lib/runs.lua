@@ -75,8 +75,8 @@ local function drop_oldest_runs(job, count)
   Runs.drop(job, dropped)
 end
 
--- Adds a run unless it already exists. The order is written first, because a run missing from it would never
--- be dropped. Both TTLs are checked, because either key may have been evicted independently.
+-- Adds a run unless it already exists. `order_key` is written first, because trimming would never drop a run
+-- that's only in `runs_key`. Both TTLs are checked, because either key may have been evicted independently.
 function Runs.add(job, id, run, ttl_ms)
   Ttl.ensure(job.order_key, Ttl.SET, ttl_ms)
   Ttl.ensure(job.runs_key, Ttl.HASH, ttl_ms)
@@ -121,7 +121,7 @@ function Runs.read_latest(job, count)
   return ids, redis.call('HMGET', job.runs_key, unpack(ids))
 end
 
--- Counts the occurrences skipped in favor of another since the latest run started.
+-- Counts the occurrences that were skipped because of another occurrence, since the latest run started.
 function Runs.count_refused_occurrences(job)
   local ids, lines = Runs.read_latest(job, MAX_RUNS)
   local counted = {}

@@ -22,8 +22,9 @@ local RUNS_PER_TRIM = 15
 -- Schedulers start a run at most an hour early.
 local MAX_EARLY_MS = 3600000
 
--- Returns the scheduled time to store on the job, or nil if the occurrence is an ID. Stored times only
--- increase, so without the cap, a machine with the wrong date would hide every missed run until that date.
+-- Returns the scheduled time to store on the job, capped at MAX_EARLY_MS from now, or nil if the occurrence
+-- is an ID. Stored times only increase, so without the cap, a machine whose date is in the future would hide
+-- every missed run until that date.
 local function credible_time(args)
   return args.scheduled_at and math.min(args.scheduled_at, Clock.now() + MAX_EARLY_MS)
 end
@@ -70,7 +71,8 @@ end
 local function find_previous_time(args, job)
   if not job.latest_time or not args.scheduled_at then return '' end
   if job.latest_time >= args.scheduled_at then return '' end
-  -- The client reports the times in between as missed, but they weren't due if the schedule was different.
+  -- The client reports the scheduled times between the previous time and this one as missed. If the schedule
+  -- has changed, those times weren't due, so return no previous time.
   if has_new_schedule(args, job) then return '' end
   return Form.digits(job.latest_time)
 end
@@ -87,12 +89,14 @@ end
 function Start.write_attempt(call)
   local args, task, job = call.args, call.task, call.job
   local attempt = Task.next_attempt(task, args)
-  -- Only the first attempt can find the previous time, since it then overwrites `job.latest_time`.
+  -- Later attempts reuse the previous time that the first attempt found. They can't look it up again,
+  -- because the first attempt overwrites `job.latest_time`.
   attempt.previous_time = task.previous_time or find_previous_time(args, job)
   attempt.error = ''
   attempt.counts_for = credible_time(args) or attempt.started_at
   attempt.longest_keep_ms = math.max(task.longest_keep_ms, args.keep_ms)
-  -- A manual run has no trigger. Keep the stored one, or another trigger would mistake this run for its own.
+  -- A manual run has no fingerprint. Keep the stored one, or another trigger would mistake this run for its
+  -- own.
   if args.fingerprint == '' then attempt.fingerprint = task.fingerprint end
   if args.is_with_grant then Calls.add_start(task, attempt, args.call_id) end
   -- Block other occurrences first. If the script is interrupted midway, this occurrence just starts a little
@@ -113,11 +117,12 @@ local function update_job(args, job, attempt, must_be_listed)
     changes.time_zone = args.time_zone
     -- A manual run doesn't know the scheduler's delay, so it leaves this setting unchanged.
     if args.missed_after_ms > 0 then changes.missed_after_ms = args.missed_after_ms end
-    -- The schedule applies as long as the history lasts. Without it, a stopped job would look healthy.
+    -- Keep the job marked as scheduled for as long as its history lasts. Without a schedule, a job that has
+    -- stopped running would look healthy.
     changes.scheduled_until = now + ttl_ms + Ttl.SPARE_MS
     ttl_ms = math.max(ttl_ms + Ttl.SPARE_MS, SCHEDULED_JOB_TTL_MS)
   end
-  -- The first run may start before its scheduled time.
+  -- A new schedule takes effect now, or at this run's scheduled time if the run started early.
   if has_new_schedule(args, job) then changes.scheduled_since = math.max(now, time or 0) end
   if args.lock == 'job' then Job.add_start(job, changes, attempt) end
   if must_be_listed then changes.listed_until = now + LISTED_FOR_MS end

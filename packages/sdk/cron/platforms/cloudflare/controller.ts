@@ -8,7 +8,8 @@ export interface Controller extends CloudflareTrigger {
 }
 
 /**
- * Routes and tests often call `scheduled` with only the arguments that the handler happened to use.
+ * Checks the arguments to `scheduled`. Routes and tests that call it directly often omit the ones that the unwrapped
+ * handler didn't use.
  *
  * @throws HoldfastError `invalid-argument` if the scheduled time or the context is missing.
  */

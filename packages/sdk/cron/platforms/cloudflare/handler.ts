@@ -120,7 +120,7 @@ function handleJob(job: string, fn: AnyWork, options: AnyOptions = {}): AnySched
     const run = {
       ...fromCloudflare(trigger),
       lockAtMostForMs: TRIGGER_LIMIT_MS,
-      // `maxRequests` has its own rule for the TTL.
+      // With `maxRequests`, leave `ttlMs` unset so that the default TTL can grow until its renewals fit that limit.
       ...(options.maxRequests === undefined && { ttlMs: chooseTtlMs(trigger, options.lockAtMostForMs) }),
     };
     const database = isPerTrigger ? { store: store(trigger, env, ctx) } : { env: env as object };

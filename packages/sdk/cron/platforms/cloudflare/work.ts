@@ -19,7 +19,8 @@ export async function finishAllWork<Context extends CloudflareContext>(
   const watch = (work: unknown) => Promise.resolve(work).catch((error) => void errors.push(error));
   const watched = replaceWaitUntil(ctx, (work) => {
     if (hasEnded) return ctx.waitUntil(work);
-    // Cloudflare would report a rejection as a failed trigger, although another attempt may succeed.
+    // Give Cloudflare a promise that never rejects. It would report a rejection as a failed trigger, even though
+    // another attempt may succeed.
     const settled = watch(work);
     pending.push(settled);
     ctx.waitUntil(settled);
@@ -31,7 +32,10 @@ export async function finishAllWork<Context extends CloudflareContext>(
   return result;
 }
 
-/** Uses a proxy because multiple jobs may share one `ctx`, and its native methods require the original as `this`. */
+/**
+ * Returns a view of `ctx` with a different `waitUntil`. It's a proxy because `ctx` can't be modified (multiple jobs may
+ * share it) or copied (its native methods require the original as `this`).
+ */
 function replaceWaitUntil<Context extends CloudflareContext>(
   ctx: Context,
   waitUntil: CloudflareContext["waitUntil"],

@@ -91,7 +91,8 @@ export function withEventBridge<
     const background: Promise<unknown>[] = [];
     const firing = {
       client: { host: "lambda", waitUntil: (work: Promise<unknown>) => void background.push(work) },
-      // The shared default would wait for nearly all of a short timeout, then start work that can't finish.
+      // Wait for at most half the remaining time. The default in `createHandler` would wait for nearly all of a short
+      // timeout, then start work that can't finish.
       run: { ...platform.run, job: name, occurrence, waitMs: Math.floor(knownLimit.ms / 2) },
       origin,
       knownLimit,
@@ -100,7 +101,8 @@ export function withEventBridge<
       return (await new Promise<unknown>((resolve, reject) => {
         const delivered = handle(firing, async (run) => {
           const result = await callHandler(handler, event, withRun(context, run));
-          // Recording the success may take longer than Lambda has left, so it's awaited as background work.
+          // Resolve before the success is recorded, because recording may take longer than Lambda has left. The
+          // `finally` block waits for it while there's time.
           if (!isUnsuccessfulResponse(result)) resolve(result);
           return result;
         }).then((outcome) => requireDone(checkWait(outcome, options)));
@@ -109,7 +111,7 @@ export function withEventBridge<
         );
       })) as Result;
     } finally {
-      // Lambda freezes the process as soon as the handler returns.
+      // Wait for background work here, because Lambda freezes the process as soon as the handler returns.
       const leftMs = context.getRemainingTimeInMillis();
       await raceTimeout(systemClock, Math.max(leftMs - RETURN_MS, leftMs / 2), drain(background), undefined);
     }
@@ -128,7 +130,10 @@ function checkOptions(options: CronHandlerOptions): CronHandlerOptions {
   return unscheduled;
 }
 
-/** Throws if the wait timed out. `requireDone` would advise turning on waiting, which is already the default here. */
+/**
+ * Throws if the wait for another run timed out. `requireDone` would also throw, but its error advises turning on
+ * waiting, which is already the default here.
+ */
 function checkWait(
   outcome: Outcome<unknown>,
   { overlap, whenRunning }: CronHandlerOptions,

@@ -13,12 +13,14 @@ export function withRetryDelay(
   headers: Headers,
   lockAtMostForMs: number,
 ): Outcome<unknown> {
-  // The delay for `too-soon` is a known time, so an earlier retry would be wasted.
+  // Only shorten the delay for `running` and `overlap`. The delay for `too-soon` is a known time, so an earlier retry
+  // would be wasted.
   if (outcome.outcome !== "skipped" || (outcome.why !== "running" && outcome.why !== "overlap"))
     return outcome;
   const { retryAfterMs: worstCaseMs = lockAtMostForMs } = outcome;
   const retried = Math.max(Number(headers.get("upstash-retried")) || 0, 0);
-  // Messages rejected together must not all retry together.
+  // Scale the delay by the number of runs ahead of this message, so that messages rejected together don't all retry
+  // together.
   const runsAhead = Math.max(Math.round(worstCaseMs / lockAtMostForMs), 1);
   const delayMs = runsAhead * MINUTE_MS * GROWTH ** retried;
   // QStash delays a retry by a day at most.
