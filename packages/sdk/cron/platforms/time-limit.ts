@@ -2,7 +2,10 @@ import { combineSignals } from "../../core/abort.ts";
 import { sleep } from "../../core/clock.ts";
 import { type Clock, HoldfastError } from "../../core/index.ts";
 
-/** Time reserved to stop the function and record the result. With a short limit, the work needs nearly all the time. */
+/**
+ * Time reserved to stop the function and record the result. It shrinks with a short limit, where the work needs nearly
+ * all the time.
+ */
 const stopMarginMs = (limitMs: number) => Math.min(5000, limitMs / 60);
 
 /** The platform's time limit for a delivery. */
@@ -16,9 +19,12 @@ export interface TimeLimit {
 export type Stage = "connecting" | "waiting" | "running";
 
 /**
- * How long a delivery waits for another run. Past half the limit, a run as long as the previous one wouldn't finish in
- * time. Short limits aren't halved, because a delivery that gives up is lost. Instead, the wait ends just before the
- * abort, so no run starts at that point.
+ * Returns how long a delivery waits for another run to finish. Normally that's half the time limit, because after a
+ * longer wait, an equally long run wouldn't finish in time.
+ *
+ * A delivery that gives up is lost, so with a limit below `defaultLimitMs`, it still waits up to half of
+ * `defaultLimitMs`. The wait always ends a little before `abortBeforeLimit` aborts, so a run doesn't start just as it's
+ * being aborted.
  */
 export function waitWithin({ ms }: TimeLimit, defaultLimitMs: number): number {
   return Math.floor(Math.min(Math.max(ms, defaultLimitMs) / 2, ms - 2 * stopMarginMs(ms)));

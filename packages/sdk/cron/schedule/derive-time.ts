@@ -31,7 +31,10 @@ export function deriveTime(times: Times, nowMs: number, skewMs?: number): number
   return latest;
 }
 
-/** The following interval matters too: the first run of `* 9 * * *` must not claim a delivery from a minute earlier. */
+/**
+ * Uses the shorter of the intervals before and after `time`. With `* 9 * * *`, the long gap before 9:00 would otherwise
+ * let the 9:00 run claim a delivery from a minute earlier.
+ */
 function defaultSkewMs(times: Times, time: number, intervalBeforeMs: number): number {
   const intervalAfterMs = (times.after(time) ?? Number.POSITIVE_INFINITY) - time;
   const skewMs = Math.min(intervalBeforeMs, intervalAfterMs) / 60;
@@ -39,8 +42,8 @@ function defaultSkewMs(times: Times, time: number, intervalBeforeMs: number): nu
 }
 
 /**
- * Returns the scheduled time matching `namedMs`, or `undefined` if none does. Schedulers may add the seconds they took
- * to fire.
+ * Returns the scheduled time matching `namedMs`, or `undefined` if none does. `namedMs` may be some seconds past the
+ * scheduled time, because schedulers may include their delay in firing.
  */
 export function matchTime(schedule: Schedule, namedMs: number): number | undefined {
   const latest = schedule.atOrBefore(namedMs);
@@ -49,8 +52,8 @@ export function matchTime(schedule: Schedule, namedMs: number): number | undefin
 }
 
 /**
- * Returns the instant that a delivery at `nowMs` was fired for, in any time zone. Zones differ by whole minutes, so
- * only the schedule's seconds field matters.
+ * Returns the instant that a delivery at `nowMs` was fired for, without knowing the scheduler's time zone. Zones differ
+ * by whole minutes, so any minute could be due, and only the schedule's seconds field is used.
  */
 export function deriveFiring({ text }: Schedule, nowMs: number, skewMs = MIN_DEFAULT_SKEW_MS): number {
   const fields = text.split(" ");

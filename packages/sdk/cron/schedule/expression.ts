@@ -106,8 +106,8 @@ function nameFields({ forms, count }: Dialect, fields: readonly string[]): reado
 
 /**
  * Detects the dialect when it's unambiguous. cron(8) has no `?`. With six fields, the position of `?` distinguishes AWS
- * (minutes first) from Quartz (seconds first), because only the two day fields allow it. Seven fields mean Quartz,
- * whose stored form has weekday names and no `?`.
+ * (minutes first) from Quartz (seconds first), because only the two day fields allow it. Seven fields mean Quartz if
+ * they include `?` or have no numeric weekdays. The latter is how Quartz expressions are stored.
  */
 function detectDialect(fields: readonly string[]): ScheduleDialect {
   const places = fields.flatMap((field, i) => (field === "?" ? [i] : []));

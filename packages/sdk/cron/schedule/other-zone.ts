@@ -3,9 +3,12 @@ import { deriveFiring } from "./derive-time.ts";
 import type { Occurrence } from "./occurrence.ts";
 import { type Schedule, timesBetween } from "./schedule.ts";
 
-// Applies only to calls without a time zone, which have relied on this since earlier releases. Their scheduler may fire
-// in a non-default zone. If `0 9-17 * * *` fires an hour late, the 17:00 and 18:00 deliveries would both be attributed
-// to 17:00, so the second is named after its own time. This is a heuristic: a duplicate at 18:00 also runs.
+// Handles calls that pass no time zone, although their scheduler may fire in a zone other than the default. Such calls
+// have relied on this since earlier releases.
+//
+// If `0 9-17 * * *` fires in a zone that's an hour behind, the deliveries at 17:00 and 18:00 would both be attributed
+// to 17:00, and the second would be skipped. So the second gets its own occurrence, named after 18:00. This is a
+// heuristic: a real duplicate that arrives at 18:00 also runs.
 
 /** Time zones differ by multiples of this. */
 const ZONE_STEP_MS = 15 * MINUTE_MS;
@@ -13,8 +16,8 @@ const ZONE_STEP_MS = 15 * MINUTE_MS;
 const MAX_NEARBY_TIMES = 2 * 24 * 60;
 
 /**
- * Returns an occurrence for a delivery that would be lost if it were attributed to `latest`. The occurrence has no
- * scheduled time, because the schedule doesn't fire then.
+ * Returns a separate occurrence for a delivery that may have been fired in another time zone, and would be skipped as a
+ * duplicate of `latest`. The occurrence has no scheduled time, because the schedule isn't due then in the default zone.
  */
 export function occurrenceInOtherZone(
   schedule: Schedule,

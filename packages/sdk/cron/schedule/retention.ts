@@ -22,7 +22,7 @@ export function defaultKeepMs(schedule: Schedule | undefined, scheduledAt: numbe
 export function listedForMs(run: Pick<BeginAsk, "schedule" | "timeZone" | "scheduledAt">): number {
   const schedule = parseStored(run);
   if (!schedule) return MIN_OCCURRENCE_KEEP_MS;
-  // For a run with an ID, any of the schedule's intervals will do.
+  // A run with an ID has no scheduled time to measure from, so use the schedule's first interval. Any would do.
   const from = run.scheduledAt ?? schedule.after(0) ?? 0;
   const untilNextMs = (schedule.after(from) ?? from) - from;
   return untilNextMs + LISTED_AS_MISSED_MS;

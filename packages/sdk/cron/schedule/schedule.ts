@@ -26,8 +26,8 @@ export interface ScheduleOptions {
   readonly timeZone?: string | undefined;
   readonly dialect?: ScheduleDialect | undefined;
   /**
-   * How the caller identifies the run, or `undefined` if it uses the expression. A time implies the runtime's built-in
-   * scheduler, and an ID implies another service.
+   * Whether the caller identifies the run by a time or an ID, or `undefined` if the run is derived from the expression.
+   * A time implies that the runtime's built-in scheduler fired it, and an ID implies that an outside service did.
    */
   readonly knownBy?: "time" | "id" | undefined;
 }
@@ -78,7 +78,11 @@ export function parseStored(stored: {
   }
 }
 
-/** On Cloudflare and Deno, weekday 1 means Sunday to the runtime's scheduler, and Monday to most others. */
+/**
+ * Reads the expression, using `knownBy` to choose a dialect if its numeric weekdays are ambiguous. That happens on
+ * Cloudflare and Deno, whose built-in schedulers read weekday 1 as Sunday, while most other schedulers read it as
+ * Monday.
+ */
 function read(schedule: string, { dialect, timeZone, knownBy }: ScheduleOptions): Expression {
   const expression = readExpression(schedule, dialect);
   const days = expression.fields[4] ?? "";

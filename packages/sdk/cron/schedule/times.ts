@@ -49,7 +49,8 @@ function cronerTimes(text: string, timezone: string, clockChanges: ClockChanges)
   // A fixed offset is much faster than a named zone, and the Workers free plan allows 10 ms of CPU time.
   const zone = timezone === "UTC" ? { utcOffset: 0 } : { timezone };
   const cron = new Cron(pattern, { ...zone, mode: "auto", fixedTimeRule: "no-wildcard", paused: true });
-  // Croner moves a skipped time to the end of the gap.
+  // When the clocks skip a scheduled time, croner moves it to the end of the gap, but EventBridge omits it. A moved
+  // time no longer matches the pattern.
   const isOmitted = (at: Date) => clockChanges === "aws" && !cron.match(at);
   return {
     after(ms) {

@@ -21,7 +21,8 @@ export function allowedDelayMs(history: JobHistory, schedule = parseStored(histo
   if (missedAfterMs) return missedAfterMs;
   const latest = runs.find(hasStarted);
   const recent = runs.filter((run, i) => hasStarted(run) && (i < RECENT_RUNS || run === latest));
-  // If other runs have scheduled times, a run with an ID was started manually and doesn't reflect scheduler delay.
+  // Measure the delay of runs with an ID only if no recent run has a scheduled time. Otherwise, they were started
+  // manually and don't reflect the scheduler's delay.
   const ofIds = recent.every(({ scheduledAt }) => scheduledAt === null) ? parseStored(history) : undefined;
   const allowedMs = recent.map((run) => {
     const at = run.scheduledAt ?? ofIds?.atOrBefore(runTime(run)) ?? run.startedAt;
@@ -31,8 +32,9 @@ export function allowedDelayMs(history: JobHistory, schedule = parseStored(histo
 }
 
 /**
- * A late run allows twice its delay, capped at one schedule interval. The run might have been manual, and a larger
- * allowance would hide a stopped scheduler. For the same reason, a run that's a full interval late adds no allowance.
+ * Returns how much lateness to tolerate, given that one run started `delayMs` late: twice that delay, capped at one
+ * schedule interval. The cap exists because the run might have been manual, and a larger allowance would hide a stopped
+ * scheduler. For the same reason, this returns 0 for a run that's a full interval late.
  */
 function allowanceMs(at: number, delayMs: number, schedule: Schedule | undefined): number {
   // One minute is always allowed, so most runs can skip the schedule search.
@@ -47,7 +49,10 @@ export function runTime({ scheduledAt, startedAt }: Pick<RunRecord, "scheduledAt
   return scheduledAt ?? startedAt + SKEW_MS;
 }
 
-/** Whether this entry shows a success for its `runTime`. A duplicate with an ID could belong to any earlier time. */
+/**
+ * Whether this entry shows a success for its `runTime`. A delivery skipped as already succeeded counts only if it has a
+ * scheduled time. With only an ID, it could be a duplicate of any earlier run.
+ */
 export function showsSuccess({ state, why, scheduledAt }: RunRecord): boolean {
   return state === "succeeded" || (why === "succeeded" && scheduledAt !== null);
 }

@@ -113,7 +113,7 @@ export function withoutSuccess(records: RecordsByTime, runsByTime: RunsByTime): 
  */
 function missedState(record: TaskRecord | null, runs: readonly RunRecord[]): Missed["state"] | undefined {
   const states = [record?.state, ...runs.map((run) => (showsSuccess(run) ? "succeeded" : run.state))];
-  // There's no way to tell whether a newer version's record means the run was missed.
+  // `unknown` is a record from a newer version. There's no way to tell whether that run was missed, so don't report it.
   if (states.some((state) => state === "succeeded" || state === "running" || state === "unknown"))
     return undefined;
   return states.find((state) => state === "failed" || state === "abandoned") ?? "never";

@@ -17,9 +17,10 @@ import {
 
 // Builds the `onMissed` report. Each run picks up where the previous run's report ended.
 //
-// The store also records starts whose reply never arrived, and those runs reported nothing. The history reveals them: a
-// withdrawn start has no entry, and one that couldn't be withdrawn looks like a crash. As a result, a time may be
-// reported twice after a real crash, which is better than never.
+// The previous run may have made no report: the store can record a start whose reply never reaches the client. So this
+// checks the history, where such a start has no entry if it was withdrawn, and looks like a crash if it wasn't. In both
+// cases, the report goes further back. After a real crash, a time may therefore be reported twice, which is better than
+// never.
 
 /** A Worker keeps running for 30 seconds after responding, and `onMissed` needs part of that time. */
 const RETRY_WINDOW_MS = 20_000;
@@ -45,7 +46,7 @@ export async function missedBetween(
   const earlier = runs.filter(hasStarted).filter(({ scheduledAt, startedAt }) => {
     if (scheduledAt === null || scheduledAt >= previousAt) return scheduledAt === previousAt;
     const hadThisSchedule = Math.max(scheduledAt, startedAt) >= (scheduledSince ?? 0);
-    // A run that starts after a later occurrence's run reports nothing.
+    // Ignore runs that started after the run for `previousAt`. A run that starts out of order makes no report.
     return hadThisSchedule && startedAt <= (previous?.startedAt ?? previousAt);
   });
   // If the previous time has no record left, it's too old to judge and isn't reported.
@@ -108,7 +109,10 @@ async function missedIn(
     .sort((one, other) => +one.scheduledAt - +other.scheduledAt);
 }
 
-/** The next run assumes this report was made, so its requests must survive an outage. */
+/**
+ * Returns the retry options for a report's requests. They must survive an outage, because the next run assumes that
+ * this report was made.
+ */
 function createRetryWindow(): RunOptions {
   let failedTries = 0;
   return {
@@ -131,11 +135,15 @@ function reportFrom(
   return Math.min(knownAt, ...timesOf(earlier), firstTime(history, schedule) ?? knownAt);
 }
 
-/** Returns the time of this schedule's first start, even a withdrawn one, unless later runs may have been evicted. */
+/**
+ * Returns the scheduled time of the first start under this schedule, even if that start was withdrawn. Returns
+ * `undefined` if later runs may have been evicted from the history.
+ */
 function firstTime({ runs, now, scheduledSince }: JobHistory, schedule: Schedule): number | undefined {
   if (!scheduledSince || now - scheduledSince >= LISTED_AS_MISSED_MS || runs.length >= TASK_LIMITS.runs.max)
     return undefined;
-  // An early first start, such as from a machine with the wrong date, is attributed to its own scheduled time.
+  // The first run may have started before its scheduled time, such as on a machine with the wrong date. It's attributed
+  // to that scheduled time, so don't derive an earlier one from when it started.
   if (runs.some((run) => run.startedAt <= scheduledSince && runTime(run) > scheduledSince)) return undefined;
   return schedule.atOrBefore(runTime({ scheduledAt: null, startedAt: scheduledSince }));
 }

@@ -15,7 +15,10 @@ import { type HonoContext, type Incoming, readIncoming } from "./incoming.ts";
 import { withRetryDelay } from "./retry-after.ts";
 import { findSignatureProblem } from "./signature.ts";
 
-/** Most hosts don't report their time limit, and the lock must not expire before the handler ends. */
+/**
+ * The assumed time limit, because most hosts don't report theirs. It's long so that the lock doesn't expire before the
+ * handler ends.
+ */
 const LIMIT_MS = 1_800_000;
 /** A free Worker gets 50 subrequests, and waiting must leave most of them to the handler. */
 const MAX_WORKER_WAIT_REQUESTS = 9;
@@ -102,7 +105,8 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
         // Manual runs may have different bodies, so each one is its own occurrence.
         occurrence: request.headers.get("upstash-message-id") || `by hand ${crypto.randomUUID()}`,
         waitMs: Math.floor(Math.min(MINUTE_MS, (knownLimit?.ms ?? LIMIT_MS) / 2)),
-        // `attempts` would otherwise retry within this delivery, whose body can only be read once.
+        // Turn off retries within this delivery, because its body can only be read once. Setting `attempts` would
+        // otherwise turn them on.
         backoff: undefined as never,
       },
       origin: worker ? { maxWaitRequests: MAX_WORKER_WAIT_REQUESTS } : {},
@@ -152,8 +156,9 @@ function findResult(returned: unknown, incoming: Incoming): unknown {
 }
 
 /**
- * Outside `withQStash`, a returned or thrown 404 or redirect counts as finished work. QStash retries those, and if one
- * were recorded as a success, the retry would get a 200 and the message would never reach the dead-letter queue.
+ * Fails the run on any non-2xx response, including a returned or thrown 404 or redirect, which counts as finished work
+ * outside `withQStash`. QStash retries those responses. If one were recorded as a success, the retry would get a 200
+ * and the message would never reach the dead-letter queue.
  */
 async function requireSuccess(call: Promise<unknown>): Promise<unknown> {
   const result = await call.catch((error: unknown) => {

@@ -14,7 +14,7 @@ export async function awaitEnd(
     if (signal.aborted) resolve();
     else signal.addEventListener("abort", () => resolve());
   });
-  // If the response has also ended, it wins the race.
+  // `ended` comes first in the race below, so there's no warning if the response has already ended.
   const isLate = Promise.race([exchange.closed(), aborted]).then(() => true);
   if (await Promise.race([ended.then(() => false), isLate]))
     console.warn(

@@ -45,7 +45,8 @@ export function createDelivery<Args extends unknown[]>(
   const platform = { maker, limitMs: DEFAULT_LIMIT_MS, run: { lockAtMostForMs: LOCK_AT_MOST_FOR_MS } };
   // A name function is resolved per request, so a placeholder is enough to validate the options.
   const handle = createHandler(platform, typeof name === "function" ? "any" : name, fn, options);
-  // `env` may be incomplete. Without Vercel's own variables, a preview would be mistaken for production.
+  // Fall back to the process environment, because `env` may lack Vercel's own variables. Without them, a preview would
+  // be mistaken for production.
   const read = (variable: string) =>
     readVariable(options.env ?? {}, variable) || readVariable(processEnv(), variable);
 
@@ -69,7 +70,7 @@ export function createDelivery<Args extends unknown[]>(
       knownLimit: findTimeLimit(),
     };
     const outcome = await handle(firing, (attempt) => attemptWork(exchange, () => work(attempt), giveUp));
-    // The response doesn't include the error.
+    // Log the error, because the response doesn't include it.
     if ("error" in outcome && !(outcome.error instanceof FailedResponse))
       console.error(`holdfast: ${outcome.job} ${outcome.occurrence} failed:`, outcome.error);
     return responseWithAdvice(outcome, ADVICE);
@@ -77,17 +78,20 @@ export function createDelivery<Args extends unknown[]>(
 
   return (exchange, args, work) => {
     const answer = deliver(exchange, args, work);
-    // A handler that writes its own response ends it before the success is recorded, and Vercel may then freeze the
-    // process.
+    // Keep the process alive until the outcome is recorded. A handler that writes its own response ends it before then,
+    // and Vercel may freeze the process once the response has ended.
     if (exchange.status() !== undefined) createBackground(maker, undefined)(answer, { endsWithCall: true });
     return answer;
   };
 }
 
-/** A retry would use the same request, so backing off can't help. */
+/** Statuses that reject the caller. They aren't retried, because a retry would use the same request. */
 const CALLER_REFUSED = [401, 403];
 
-/** Throws if the work isn't done. `cron.run` can't see the framework's response and would retry a rejected caller. */
+/**
+ * Runs one attempt, and throws if the work isn't done. This checks the framework's response, which `cron.run` can't
+ * see. It also aborts `giveUp` if the handler rejects the caller, because `cron.run` would otherwise retry.
+ */
 async function attemptWork(
   exchange: Exchange,
   work: () => unknown,
@@ -101,13 +105,16 @@ async function attemptWork(
     if (isResponse(result) && CALLER_REFUSED.includes(result.status)) throw new FailedResponse(result);
     return result;
   } catch (error) {
-    // A retry would also be rejected, or find the response already used.
+    // Stop retrying. Another attempt would be rejected too, or would find the response already used.
     if (error instanceof FailedResponse || hasFailed() || exchange.hasAnswered()) giveUp.abort(error);
     throw error;
   }
 }
 
-/** Timeouts also write to the framework's response, so a possible timeout status isn't treated as a rejection. */
+/**
+ * Returns the error for a failure status on the framework's response. A status that may come from a timeout instead of
+ * the handler gets a plain `Error`, so it isn't treated as the handler's rejection.
+ */
 function errorForStatus(head: { status: number }): Error {
   const message = `the handler responded with status ${head.status}.`;
   return mayBeTimeout(head.status) ? new Error(message) : new UnsuccessfulWork(message, head);

@@ -28,10 +28,12 @@ function withoutTime(
   schedule: string | undefined,
 ): Partial<CronRunOptions> {
   if (fired.occurrence !== undefined) return {};
-  // A backup trigger or an older cron job is attributed to its expression's latest scheduled time.
+  // The request has only an expression, so it's from a backup trigger or an older cron job. It will be attributed to
+  // that expression's latest scheduled time.
   if (fired.firedBy !== undefined)
     return { timeZone: "UTC", missedAfterMs: findLongestDelayMs(fired.firedBy) };
-  // If this is the job's first run, `missedAfterMs` prevents a normal delay from marking the next run `missed`.
+  // This is a manual run. Set `missedAfterMs` anyway, in case it's the job's first run. Otherwise, Vercel's normal
+  // delay would mark the next scheduled run as `missed`.
   return { occurrence: occurrenceByHand(Date.now()), missedAfterMs: findLongestDelayMs(schedule) };
 }
 
@@ -42,7 +44,8 @@ function nameTrigger({ url, headers }: WebRequest, secrets: readonly string[]): 
 }
 
 /**
- * Many routes also accept the secret in the query. It identifies the caller, not the trigger, and must not be logged.
+ * Removes the secret from the query, where many routes also accept it. The secret must not become part of the trigger's
+ * name, because it identifies the caller and must not be logged.
  */
 function withoutSecret(search: string, secrets: readonly string[]): string {
   const endings = secrets
@@ -60,7 +63,10 @@ function asInQuery(text: string): string {
   return url.search.slice(1);
 }
 
-/** Previews run schedules too. With the same database and job name, they would claim production's runs. */
+/**
+ * Adds the environment and branch to the job name outside production. Previews run schedules too, and with the same
+ * database and job name, they would claim production's runs.
+ */
 function nameJob(job: string, read: ReadVariable): string {
   const environment = read("VERCEL_TARGET_ENV") || read("VERCEL_ENV") || "production";
   if (environment === "production") return job;

@@ -38,7 +38,7 @@ export function nodeEnded(res: NodeResponse): Promise<void> {
   if (res.writableEnded !== false || !res.once || !destroy) return Promise.resolve();
   const piped = new Promise<void>((resolve) => res.once?.("pipe", resolve));
   return new Promise((resolve, reject) => {
-    // No event reports these calls once the connection is closed.
+    // Wrap `end` and `destroy`, because they emit no events once the connection is closed.
     res.end = (...args) => {
       const result = end.apply(res, args);
       resolve();
@@ -48,7 +48,7 @@ export function nodeEnded(res: NodeResponse): Promise<void> {
       reject(error ?? new Error("the handler destroyed its response."));
       return destroy.call(res, error);
     };
-    // A stream or file piped into a closed connection never ends the response.
+    // Stop waiting if a stream or file is piped into a closed connection, because it will never end the response.
     void Promise.all([piped, nodeClosed(res)]).then(() => resolve());
   });
 }

@@ -87,11 +87,12 @@ function fromCronJob(firedBy: string): Known {
   // Older cron jobs always run in UTC.
   const known = { schedule: firedBy, firedBy, timeZone: "UTC" };
   const [, minute] = AT_MOST_DAILY.exec(firedBy) ?? [];
-  // The job may start before its scheduled minute within the hour.
+  // A daily job may start at any time in its scheduled hour, so `skewMs` allows a start before the scheduled minute.
   if (minute !== undefined)
     return { ...known, missedAfterMs: DAILY_DELAY_MS, skewMs: (Number(minute) + 1) * MINUTE_MS };
-  // More frequent jobs start at any second of their minute. If the next minute may also be due, allow no clock skew: a
-  // start near the end of a minute is more likely late than on time with a slow clock.
+  // More frequent jobs start at any second of their scheduled minute. If two consecutive minutes may be due, allow no
+  // clock skew. A start near the end of a minute is more likely that minute's run than the next minute's run seen on a
+  // slow clock.
   return { ...known, missedAfterMs: 2 * MINUTE_MS, ...(hasAdjacentMinutes(firedBy) && { skewMs: 0 }) };
 }
 

@@ -85,7 +85,7 @@ export function withVercelCron<
     let latestCall: Promise<Result> | undefined;
     const answer = await deliver(exchange, args, async (run) => {
       const ended = exchange.ended();
-      // The handler's own error takes precedence.
+      // If the handler throws, `ended` is never awaited, so prevent an unhandled rejection.
       ended.catch(() => {});
       latestCall = (async () => handler(...args))();
       const result = await latestCall;

@@ -34,7 +34,7 @@ export function watchNext<Args extends unknown[]>(given: Args, exchange: Exchang
           error ??= passed[0];
           resolve();
         }
-        // Errors from later routes don't belong to the job.
+        // The handler moved on to later routes. Stop watching `request.next`, because their errors aren't the job's.
         else if (typeof ofRequest === "function") request.next = ofRequest;
         return passOn(...passed);
       };
