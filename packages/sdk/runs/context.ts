@@ -115,7 +115,7 @@ export function createStoreContext<Commands extends TaskCommands>(
   } = checkKnown(options, [...STORE_OPTION, "namespace", "locks", ...CLIENT_OPTIONS], `${apiName} option`);
   const rest = { ...others, clock };
   checkKeepsValues(apiName, store);
-  // Records would go to the default store, which may not be the database the locks use.
+  // Without `store`, records would go to the default store, which may not be the database that `locks` uses.
   if (locks !== undefined && !("store" in options))
     throw invalid(`${apiName}: if you set "locks", set "store" to the store it uses.`);
   const namespace = chooseNamespace(apiName, store, namespaceOption);

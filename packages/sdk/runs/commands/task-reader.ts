@@ -81,7 +81,8 @@ export function createTaskReader(
     const first = await read(tasks, args, options);
     const ended = await endedRuns(store, namespace, locks, tasks, first, options);
     if (ended.length === 0) return first;
-    // Read again: a run that released its lock normally has recorded its outcome by now.
+    // A run may have finished normally and released its lock since the first read. If so, its outcome is recorded by
+    // now, so read again before reporting any run as abandoned.
     const { now, found } = await read(tasks, args, options);
     const hasEnded = (run: FoundTask, i: number) => {
       const before = first.found[i];
@@ -99,7 +100,7 @@ export function chunk<T>(all: readonly T[], size: number): readonly T[][] {
   return Array.from({ length: Math.ceil(all.length / size) }, (_, i) => all.slice(i * size, (i + 1) * size));
 }
 
-/** The database retains a lock for longer than this after it was last held. */
+/** After a lock is last held, the database retains it for at least this long. */
 const LOCK_RETENTION_MS = 60_000;
 
 /** Tasks in request order. */

@@ -1,6 +1,6 @@
 /**
- * Some Node versions cancel a body when the original or its clone is garbage-collected, even if a new response now uses
- * that body. This map keeps both alive as long as the body.
+ * Some Node versions cancel a body when the original request or response, or its clone, is garbage-collected, even if a
+ * new response now uses that body. This map keeps the original and its clones alive as long as the body.
  */
 const owners = /* @__PURE__ */ new WeakMap<object, readonly object[]>();
 

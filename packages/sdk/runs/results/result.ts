@@ -102,7 +102,7 @@ function encodePart(key: string | number, part: unknown, walk: Walk): unknown {
   walk.path.push(key);
   const encoded = toJsonValue(part, walk);
   walk.path.pop();
-  // JSON omits fields without a value.
+  // JSON omits fields without a value, so their keys don't count toward the length.
   const hasValue = !["undefined", "function", "symbol"].includes(typeof encoded);
   if (typeof key === "string" && hasValue) count(walk, key.length + '"":'.length);
   return encoded;
@@ -132,7 +132,7 @@ function isPlainValue(value: unknown): boolean {
 function isOpaque(value: object): boolean {
   const prototype = Object.getPrototypeOf(value);
   if (prototype === null || Object.getPrototypeOf(prototype) === null) return false;
-  // Built-in classes have this tag. Instances of user classes are stored as their fields.
+  // `Symbol.toStringTag` identifies built-in classes. Instances of user classes are stored as their fields.
   return value instanceof Error || Symbol.toStringTag in value || Object.keys(value).length === 0;
 }
 

@@ -140,7 +140,7 @@ async function listen(
   }
 }
 
-/** Each try needs a new stub, because stubs stay broken after an error and belong to the request that created them. */
+/** Each try needs a new stub. A stub stays broken after an error, and only the request that created it can use it. */
 function newStub(binding: HoldfastBinding, namespace: string): Stub {
   // Guard keys have no namespace, so they use the default object.
   return binding.get(binding.idFromName(namespace || DEFAULT_NAMESPACE) as never) as Stub;

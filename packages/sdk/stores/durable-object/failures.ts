@@ -70,8 +70,9 @@ export function isQuotaFailure(error: unknown): boolean {
 }
 
 /**
- * Returns the runtime's explanation for a failed call. It's usually quoted in full, since Cloudflare support needs the
- * reference in it, but an error thrown by the wrong class may echo the request.
+ * Returns the runtime's explanation for a failed call. It's usually returned in full because it includes a reference ID
+ * that Cloudflare support needs. If the binding points to the wrong class, the error may echo the request, so an error
+ * that contains a secret is sanitized.
  */
 export function explain(error: unknown, body: string): string {
   const message = String(Object(error).message ?? error);

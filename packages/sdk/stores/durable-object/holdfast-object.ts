@@ -54,7 +54,7 @@ export class HoldfastObject {
       if (channel !== null) return acceptSubscriber(this.#state, channel);
       return encodeAnswer(await this.#run(decode(body) as Call));
     } catch (error) {
-      // The runtime logs other errors and tells the caller whether to retry.
+      // Rethrow anything but a HoldfastError. The runtime logs it and tells the caller whether to retry.
       if (!(error instanceof HoldfastError)) throw error;
       return encodeAnswer(describe(error));
     }
@@ -82,8 +82,8 @@ export class HoldfastObject {
     try {
       answer = { reply: execute(database, now, call) };
     } catch (error) {
-      // `kind-mismatch` comes from a completed command that may have served waiters, so save its changes. Other errors
-      // discard them.
+      // A command can grant the lock to waiters before it throws `kind-mismatch`, so its changes must still be saved.
+      // Any other error discards the changes.
       if (!hasCode(error, "kind-mismatch")) throw error;
       answer = describe(error);
     }

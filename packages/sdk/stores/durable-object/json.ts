@@ -21,7 +21,8 @@ function tag(this: unknown, _key: string, value: unknown): unknown {
 }
 
 function untag(_key: string, value: unknown): unknown {
-  // `JSON.parse` leaves a hole for `undefined`, which `map` would skip.
+  // When this reviver returns `undefined`, `JSON.parse` leaves a hole in the array. Spreading fills the holes, which
+  // `map` would otherwise skip.
   if (Array.isArray(value)) return [...value];
   if (!isTagged(value)) return value;
   if (value.$ === "Map") return new Map(value.entries);

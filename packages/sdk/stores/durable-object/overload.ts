@@ -4,7 +4,8 @@ import type { Call } from "../memory/commands.ts";
 import type { HoldfastBinding } from "./platform.ts";
 
 // Failed calls trigger more calls: waiters poll again, and cancellations are retried until the store responds. That
-// would keep an object overloaded, so we back off briefly unless it responds to another call.
+// would keep an object overloaded, so after an overload error, we briefly reject most calls without sending them. The
+// pause ends early if the object responds to any call.
 
 const REST_MS = 1000;
 

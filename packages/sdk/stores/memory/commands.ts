@@ -80,7 +80,7 @@ export const COMMANDS = {
 
 export type Commands = typeof COMMANDS;
 
-/** A command and its arguments, excluding the step. */
+/** A command and its arguments, except the `Step` argument, which `execute` supplies. */
 export interface Call {
   readonly namespace: string;
   readonly command: keyof Commands;

@@ -1,9 +1,9 @@
 -- Task records. A task is a job occurrence or a `once` key. An attempt is one execution of the task's
--- function while holding its lock. (In the lock scripts, an attempt is one bid for a lease.)
+-- function while holding its lock. (In the lock scripts, "attempt" means an attempt to acquire a lease.)
 --
 -- A script can be terminated after any command, with no rollback, so each change is committed by a single
--- `Task.write`. Earlier writes have no effect on their own. Later writes are redone by a retry or a
--- subsequent request.
+-- `Task.write`. Writes before that commit have no effect on their own. Writes after it are redone by a retry
+-- or a subsequent request.
 local Clock = require('locks.clock')
 local Form = require('locks.form')
 local Hash = require('runs.hash')
@@ -17,8 +17,8 @@ local TASK_SPARE_MS = 60000
 -- How long a result that isn't retained stays available to waiting calls.
 local SHARED_FOR_MS = 60000
 
--- `idle` means no attempt counts: the only one was withdrawn, the task was reopened, or its result isn't
--- retained.
+-- `idle` means the task can run as if it were new: its only attempt was withdrawn, it was reopened, or its
+-- result isn't retained.
 local TASK_STATES = { 'running', 'succeeded', 'failed', 'abandoned', 'idle' }
 
 local TASK_FIELDS = {
@@ -36,15 +36,15 @@ local TASK_FIELDS = {
   Hash.text('forgotten_by', 'forgotten'),
   -- `once` only: the latest attempt whose result is shared with waiting calls but not retained.
   Hash.number('shared_attempt', 'shared', 0),
-  -- The shared result's types. If they were stored in `result_types`, legacy builds would leave them
-  -- attached to a later result.
+  -- The shared result's types. They aren't stored in `result_types` because legacy builds don't clear that
+  -- field, so the types would be applied to a later result.
   Hash.text('shared_types', 'sharedtypes'),
   Hash.number('started_at', 'started'),
   Hash.number('ended_at', 'ended'),
   Hash.number('deadline', 'lasts'),
   -- Which lock the attempt holds: "job" or "task".
   Hash.text('lock', 'lock'),
-  -- The job's latest scheduled time that was started before this task, or "".
+  -- Of the job's scheduled times that started before this task did, the latest one, or "".
   Hash.text('previous_time', 'before'),
   -- Jobs only: the scheduled time, falling back to the latest attempt's start time.
   Hash.number('counts_for', 'due'),
@@ -112,8 +112,8 @@ function Task.is_later_attempt(one, other)
   return one.fence > other.fence
 end
 
--- Includes the fencing token so the value stops matching after a later attempt, even one that doesn't update
--- `begun_by` because it acquired the lock in a separate request.
+-- Returns the value for `begun_by`. An attempt that acquires its lock in a separate request doesn't update
+-- that field. The value includes the fencing token so that it stops matching after any later attempt.
 function Task.encode_begun_by(call_id, fence)
   return call_id .. ' ' .. Form.digits(fence)
 end
@@ -172,7 +172,8 @@ function Task.next_attempt(task, start)
     interrupted = Form.flag(Task.was_interrupted(task)),
     fingerprint = start.fingerprint,
   }
-  -- A shared result survives one more attempt, but must not be mistaken for a different request's result.
+  -- Keep the previous attempt's shared result available during this attempt, but only if their fingerprints
+  -- match. Otherwise, it could be mistaken for the result of a different request.
   local still_shares = Task.has_shared_result(task) and start.fingerprint == (task.fingerprint or '')
   if task.shared_attempt > 0 and not still_shares then attempt.shared_attempt = 0 end
   return attempt
@@ -186,7 +187,8 @@ end
 --   "new"       record it, even if the attempt's start request is delayed or lost
 function Task.classify_outcome(task, outcome)
   if Task.is_later_attempt(task, outcome) then
-    -- No attempt follows a success under the same lease, so forget.lua or reopen.lua incremented the round.
+    -- The task has a later round under the same lease. A success is never retried, so that round must come
+    -- from forget.lua or reopen.lua, not from another attempt.
     if outcome.state == 'succeeded' and task.fence == outcome.fence then return 'ignored' end
     return 'stale'
   end
@@ -218,7 +220,8 @@ function Task.record_outcome(task, outcome)
     result_stored = outcome.result_stored,
     error = outcome.error,
   }
-  -- An attempt whose start request was lost reuses the previous attempt's number, but not its result.
+  -- If this attempt's start request was lost, it has the same number as the previous attempt. Clear
+  -- `shared_attempt` so that this outcome isn't treated as the previous attempt's shared result.
   if task.shared_attempt == outcome.attempts then changes.shared_attempt = 0 end
   if outcome.keep_ms == 0 then
     ttl_ms = SHARED_FOR_MS

@@ -64,13 +64,15 @@ export function writeRecord(
 }
 
 /**
- * SQL that matches a row containing a task's entire record, with no holders or waiters. These records stay among the
- * lock records for days, and an index would add writes to every call. Instead, SQLite matches their text, which is much
- * faster than decoding it. In a pattern, `[[]` matches `[`.
+ * Returns a SQL condition that matches finished tasks: rows that contain a task's entire record, with no holders or
+ * waiters. These records stay among the lock records for days, so listing has to skip them. An index would add writes
+ * to every call, so SQLite matches the row's text instead, which is much faster than decoding it.
  *
- * Each pattern has a quote between a letter and a colon, so it only matches field names: inside a string, that quote
- * would be escaped. In the tasks section, all user input is stored as strings. In other sections, users can also choose
- * field names, such as in run metadata.
+ * User input can't cause a false match. Each pattern has a quote between a letter and a colon, which only occurs at the
+ * end of a field name, because a quote inside a string is escaped. In the tasks section, all user input is stored as
+ * strings. That isn't true of other sections, where users can choose field names, such as in run metadata.
+ *
+ * In a pattern, `[[]` matches `[`.
  */
 function isFinishedTask(): string {
   const { start, end } = sectionOf("tasks");
@@ -102,7 +104,10 @@ export function listAddresses(
   return { addresses, next };
 }
 
-/** Aggregates the first `count` rows into one, because passing a row to JavaScript is slower than reading it. */
+/**
+ * Summarizes the first `count` rows in a single result row, because passing a row to JavaScript is slower than reading
+ * it in SQLite.
+ */
 function readIds(storage: Storage, start: number, end: number, count: number) {
   type Summary = { count: number; last: number; listed: string };
   const [summary] = query<Summary>(

@@ -30,7 +30,8 @@ export async function sweep(storage: Storage, now: number): Promise<void> {
       start = address + MAX_PARTS;
     }
     hasMore = records.length === BATCH_RECORDS;
-    // Yield to commands. Any command that writes will set the alarm, because a running alarm appears unset.
+    // Let commands run between batches. The alarm appears unset while it's running, so any command that writes in the
+    // meantime will schedule the next sweep.
     await storage.sync();
   }
   if (Number.isFinite(firstExpiry))

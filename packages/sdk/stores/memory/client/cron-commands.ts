@@ -18,12 +18,16 @@ export function cronCommands(
 
   async function hasLostLease({ lock, fence, ageMs }: RunningAttempt, options: RunOptions): Promise<boolean> {
     const { kind = "unused", holders } = await (locks?.inspect(lock) ?? send("inspect", [lock, 1], options));
-    // Locks are retained for a minute. If the attempt is younger than that, its unknown lock may be in another store.
+    // A store retains a lock for a minute after it was held. If it doesn't know the lock of an attempt that started
+    // within that minute, the lock may be in another store, so don't treat the lease as lost.
     if (kind === "unused" && ageMs <= KEEP_MS) return false;
     return holders.every((holder) => holder.fence !== fence);
   }
 
-  /** Sends a command that needs to know which running attempts lost their lease. */
+  /**
+   * Sends a command, then checks the lease of each running attempt in the reply. If any were lost, sends the command
+   * again with those attempts' IDs.
+   */
   async function read<T>(options: RunOptions, request: (lost: string[]) => Promise<Reading<T>>): Promise<T> {
     const { answer: reply, running } = await request([]);
     const isLost = await Promise.all(running.map((attempt) => hasLostLease(attempt, options)));
