@@ -4,14 +4,15 @@ import type { OnceCall, OnceOptions } from "../once/options.ts";
 import { asksForCorrection } from "../runs/results/response-rule.ts";
 import type { StoredResponse } from "./stored-response.ts";
 
-// Handles a key reused with a different request. That's a client error unless the stored response asked for a
-// correction. Only these requests pay for the extra steps here.
+// Handles a key reused with a different request. That's a client error, unless the stored response (such as a 400)
+// asked the client to correct its request. The extra steps here run only when a key is reused this way.
 
 type Stored = StoredResponse | undefined;
 
 /**
- * Returns the response this request received before. If there isn't one, releases the key if it allows a correction.
- * Releasing doesn't grant the key: `once` still lets only one corrected request run.
+ * Returns the response stored earlier for this same request. If there's none, releases the key when its current
+ * response allows a corrected request. Several corrected requests may then race for the key, and `once` lets only one
+ * run.
  *
  * @param fingerprint - The request's canonical fingerprint.
  */
@@ -27,7 +28,8 @@ export async function recallOrFree(
     if (current?.fingerprint === fingerprint) return current;
     const superseded = await remembered(once, `${name}:${fingerprint}`);
     if (superseded || !isCorrectable(current)) return superseded;
-    // A client retrying after a 308 starts at the old URL and needs the redirect again.
+    // Before releasing the key, save its response under the original request's fingerprint. A client that retries after
+    // a 308 starts at the old URL and needs the redirect again.
     await once(`${name}:${current.fingerprint}`, () => current, options);
     // Keep any response a corrected request stored in the meantime.
     const isStillCurrent = (stored: Stored) =>
@@ -40,7 +42,7 @@ export async function recallOrFree(
   return undefined;
 }
 
-/** The `once` option may return a custom function. */
+/** Whether `once` has `peek` and `forget`. The `once` option may return a custom function that lacks them. */
 function hasRecords(once: OnceCall): once is Once {
   return "peek" in once && "forget" in once;
 }
@@ -52,7 +54,8 @@ async function remembered(once: Once, name: string): Promise<Stored> {
 
 /** Whether a corrected request can reuse this response's key. */
 export function isCorrectable(stored: Stored): stored is StoredResponse {
-  // Work may have been done. Legacy builds also didn't store a fingerprint or whether a redirect was thrown.
+  // The fingerprint is left out when work may have been done. It's also missing from responses stored by legacy builds,
+  // which didn't record whether a redirect was thrown.
   if (stored?.fingerprint === undefined) return false;
   if (stored.thrown && stored.status < 400) return false;
   // The handler may still be writing a stream.

@@ -11,7 +11,8 @@ const STRING = /^"((?:[^"\\]|\\["\\])*)"(?: *;.*)?$/;
 const LONGEST = 255;
 
 /**
- * Most clients send keys unquoted and build them from arbitrary text, such as `order #7 of ann@example.com`.
+ * Parses the header, quoted or not. Most clients send keys unquoted and build them from arbitrary text, such as `order
+ * #7 of ann@example.com`.
  *
  * @throws Problem 400 unless the header is a single key of 1 to 255 characters.
  */
@@ -59,7 +60,7 @@ export function callerByAuthorization(headers: Pick<Headers, "get">): string {
   throw new Problem("caller-unknown", "This request has no Authorization header. Sign in and try again.");
 }
 
-/** In untyped code, a scope might be `isSignedIn && user.id` or `Number(header)`. */
+/** Scope results that mean there's no caller. Untyped code might return `isSignedIn && user.id` or `Number(header)`. */
 const NO_CALLER: readonly unknown[] = [undefined, null, "", false, Number.NaN];
 
 /**

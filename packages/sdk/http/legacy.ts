@@ -1,11 +1,11 @@
 import type { Fingerprints } from "./fingerprint.ts";
 import type { StoredResponse } from "./stored-response.ts";
 
-// Only for responses stored by 9f9c896a. After a rejected request, the key kept that request's fingerprint, so that
-// build stored the next request's fingerprint in the response, as `request`.
+// Handles responses stored by build 9f9c896a. In that build, a key kept the fingerprint of a rejected request even
+// after another request reused the key. The second request's fingerprint went in the stored response, as `request`.
 
 type LegacyResponse = StoredResponse & { readonly request?: string };
 
-/** Whether that build stored this response for a request matching none of these fingerprints. */
+/** Whether build 9f9c896a stored this response for a request that matches none of these fingerprints. */
 export const isLegacyMismatch = (stored: LegacyResponse | undefined, fingerprints: Fingerprints): boolean =>
   stored?.request !== undefined && !fingerprints.exact.includes(stored.request);

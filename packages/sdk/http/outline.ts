@@ -1,5 +1,5 @@
-// A stored response's body and headers are private to one customer. An outline omits both but still shows what a retry
-// gets.
+// An outline summarizes a stored response to show what a retry would get. It omits the body and headers, which are
+// private to one customer.
 
 export interface Outline {
   readonly status: number;
@@ -9,20 +9,23 @@ export interface Outline {
   readonly redacted?: true;
 }
 
-/** Nested wrappers, corrected requests, and custom `once` functions can all add to the key from `onceKeyOf`. */
+/**
+ * Matches anywhere in the key, because nested wrappers, corrected requests, and custom `once` functions can all add
+ * text to the key from `onceKeyOf`.
+ */
 export function mayBeRequestKey(key: string): boolean {
   return /http:[0-9a-f]{64}/.test(key);
 }
 
 /**
- * Returns an outline, or `undefined` if the result is neither a `StoredResponse` nor an outline. An app may use similar
- * keys for its own results.
+ * Returns an outline, or `undefined` if the result is neither a `StoredResponse` nor an outline. The key alone isn't
+ * enough to tell, because an app may store its own results under similar keys.
  */
 export function outlineOf(key: string, result: string | null): Outline | undefined {
   if (result === null || !mayBeRequestKey(key)) return undefined;
   const { status, notKept, version, headers, body, redacted } = parseFields(result);
   if (typeof notKept === "string") return { status: Number(status), version, notKept };
-  // `body` indicates a `Response` stored by `once` itself.
+  // A result with a `body` field isn't a `StoredResponse`. It's a `Response` that `once` itself stored.
   const hasContent = Array.isArray(headers) && body === undefined;
   const isResponse = typeof status === "number" && (hasContent || redacted === true);
   return isResponse ? { status, version, redacted: true } : undefined;

@@ -28,7 +28,10 @@ const TITLES_FOR_OWN_KEY: Partial<Record<RefusalCode, string>> = {
 };
 
 const MIN_PAUSE_S = 1;
-/** Runs usually end long before their lease, which is renewed. */
+/**
+ * Caps Retry-After, in seconds. The time left on a lease is a poor estimate, because the lease is renewed and runs
+ * usually end long before it expires.
+ */
 const MAX_PAUSE_S = 5;
 
 /** Fallback link for APIs that don't document the header. */

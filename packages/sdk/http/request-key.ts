@@ -32,12 +32,12 @@ export async function onceKeyOfRequest(caller: string | number, key: string | nu
   return onceKeyOf(await hashRequest(caller, String(key)), 0);
 }
 
-/** App, router, and route wrappers. */
+/** The nesting depths to try, since an app, a router, and a route can each have a wrapper. */
 const DEPTHS = [0, 1, 2];
 
 /**
- * Returns candidate `once` keys for a manually entered caller and key. The input doesn't show whether `scope` returned
- * a number, quotes are part of the key, or wrappers are nested.
+ * Returns the `once` keys that a manually entered caller and key could refer to. There are several, because the input
+ * doesn't show whether `scope` returned a number, whether quotes are part of the key, or whether wrappers are nested.
  */
 export async function possibleOnceKeys(caller: string, key: string): Promise<string[]> {
   const callers = String(Number(caller)) === caller ? [caller, Number(caller)] : [caller];

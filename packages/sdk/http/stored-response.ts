@@ -6,8 +6,8 @@ import { Problem } from "./problem.ts";
 import type { RequestHead } from "./request.ts";
 
 /**
- * A stored response, or the reason it wasn't stored. Formats that older versions must not replay need a `version`
- * greater than 1, plus `notKept` for b1fa972, which doesn't check the version.
+ * A stored response, or the reason it wasn't stored. To stop older versions from replaying a new format, give it a
+ * `version` greater than 1. Also set `notKept`, because build b1fa972 doesn't check `version`.
  */
 export type StoredResponse = {
   readonly status: number;
@@ -101,7 +101,7 @@ export async function replay(kept: StoredResponse, request: Pick<RequestHead, "h
         "The first request with this key was interrupted, so it may or may not have taken effect. It won't be rerun. " +
           "Check whether it took effect, and use a new key if not.",
       );
-    // This is stored when the stream begins.
+    // `streamed` is stored when the stream begins, so it doesn't mean the stream finished.
     if (kept.notKept === "streamed")
       throw new Problem(
         "answer-not-kept",
@@ -117,7 +117,7 @@ export async function replay(kept: StoredResponse, request: Pick<RequestHead, "h
   }
   const { status, text, base64 } = kept;
   const headers = new Headers(kept.headers.map(([name, value]) => [name, value]));
-  // Legacy builds stored Next.js's copy of a cookie.
+  // Legacy builds stored this header, which is Next.js's copy of a cookie. Cookies must not be replayed.
   headers.delete("x-middleware-set-cookie");
   headers.set("idempotent-replayed", "true");
   if (status === 204 || status === 205 || status === 304) return new Response(null, { status, headers });
@@ -126,7 +126,7 @@ export async function replay(kept: StoredResponse, request: Pick<RequestHead, "h
   const isUnwanted = encoding !== undefined && !accepts(request.headers.get("accept-encoding"), encoding);
   const plain = isUnwanted ? await decompress(bytes, encoding) : undefined;
   if (plain) headers.delete("content-encoding");
-  // Some servers add a content type to an empty body.
+  // Use `null` when there are no bytes, because some servers add a content type to an empty body.
   const body = bytes.length === 0 ? null : (plain ?? bytes);
   if (status < 600) return new Response(body, { status, headers });
   // Node's server allows statuses up to 999, but the constructor rejects them.

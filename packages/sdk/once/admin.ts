@@ -16,7 +16,7 @@ export interface KeyReport {
   /** `startedAt`, `endedAt`, and `fence` describe the latest attempt. */
   readonly startedAt: number | null;
   readonly endedAt: number | null;
-  /** `null` from a legacy service, as is `keptUntil`. */
+  /** `fence` and `keptUntil` are `null` if the report came from a legacy service. */
   readonly fence: number | null;
   /** When the record expires. */
   readonly keptUntil: number | null;
@@ -66,7 +66,7 @@ export function keyOfLock(name: string): string | undefined {
   return name.startsWith(prefix) && canBeKey(key) ? key : undefined;
 }
 
-/** Returns the keys a user might mean: the name itself, and the key with that lock name. */
+/** Returns the keys a user might mean by `name`: the name itself and, if it's a `once` lock name, that lock's key. */
 export function candidateKeys(name: string): string[] {
   return [name, keyOfLock(name) ?? ""].filter(canBeKey);
 }
@@ -86,8 +86,9 @@ export const NOT_FORGOTTEN: Readonly<Record<Exclude<ForgetResult, "forgotten">, 
 };
 
 /**
- * Clears a key. The store atomically rejects this if the key is running or has run since the attempt with the given
- * fencing token. The two reads only distinguish cases that the store reports identically.
+ * Clears a key. The store atomically refuses if the key is running, or has run again since the attempt with the given
+ * fencing token. The reads before and after only work out which result to return, because the store's reply doesn't
+ * distinguish all the cases.
  */
 export async function forgetKey(
   commands: Pick<CronCommands, "look" | "forget">,

@@ -57,7 +57,8 @@ async function startWhenFree(plan: OncePlan, tryStart: TryStart, wait: Wait): Pr
   let staleLeases = 0;
   for (;;) {
     const start = await tryStart(awaitedAttempt).catch((error: unknown) => {
-      // Keep waiting through an outage while time remains. The attempt may have ended, so poll again soon.
+      // If the store goes down while this call is waiting, keep waiting until time runs out. The other call may finish
+      // during the outage, so report it as not running to poll again soon.
       if (busy && isOutage(error) && !wait.isOver()) return { ...busy, isRunning: false };
       throw error;
     });
@@ -69,7 +70,7 @@ async function startWhenFree(plan: OncePlan, tryStart: TryStart, wait: Wait): Pr
   }
 }
 
-/** During a failover, the database is read-only. */
+/** A read-only error also counts as an outage, because the database is read-only during a failover. */
 function isOutage(error: unknown): boolean {
   return (
     hasCode(error, "unavailable", "refused") && (error.code === "unavailable" || error.reason === "read-only")

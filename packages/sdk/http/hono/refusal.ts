@@ -32,7 +32,8 @@ export function asRefusal(error: unknown): unknown {
 const thrownBeforeHandler = new WeakSet<Refusal>();
 
 /**
- * Like `asRefusal`, for middleware that hasn't called `next`. Nothing was done, regardless of what `onError` returns.
+ * Like `asRefusal`, for middleware that hasn't called `next`. Marks the error as thrown before the handler ran, so the
+ * key is released no matter what response `onError` returns.
  */
 export function refusalBeforeHandler(error: unknown): unknown {
   const refusal = asRefusal(error);

@@ -41,7 +41,7 @@ async function chooseResponse(
   const isSent = !end.isOvertaken && !end.hasRejected;
   if (wasNothingDone(end, rules) && !(isSent && c.res.status < 400)) return { stored: undefined };
   if (!isSent) return { stored: await readOwnResponse(end, rules, lost) };
-  // `lockRoute` discarded the handler's response, or no step produced one.
+  // There's no response to store: either `lockRoute` lost its lock and discarded it, or nothing produced one.
   if (!c.finalized || (c.error instanceof Refusal && c.error.code === "lost")) return { stored: INTERRUPTED };
   try {
     const response = c.res;
@@ -66,7 +66,8 @@ async function readOwnResponse(
   lost: AbortSignal,
 ): Promise<StoredResponse> {
   const { ownResponse, isOvertaken } = end;
-  // Middleware that threw may have meant to withhold the handler's response.
+  // If the client missed the handler's response only because middleware threw, don't store that response. The
+  // middleware may have meant to withhold it.
   if (ownResponse === undefined || !isOvertaken) return INTERRUPTED;
   try {
     const { stored, unread } = await readResponse(cloneOf(ownResponse), parts, watchEnd);

@@ -7,7 +7,8 @@ import { takeBody } from "./take-body.ts";
 /** Reads the body. Later handlers can read it again. */
 export async function readBody(c: Context, limits: BodyLimits): Promise<RequestBody> {
   const { formData, arrayBuffer, text } = c.req.bodyCache;
-  // For an already parsed form, Hono would generate new bytes with a different boundary each time.
+  // If Hono cached only the parsed form, use its fields. Asking for bytes would make Hono encode the form again, with a
+  // different boundary each time.
   if (formData && !arrayBuffer && !text)
     return { bytes: new Uint8Array(), fields: await fieldsOf(await formData) };
   const { bodyUsed } = c.req.raw;

@@ -9,7 +9,7 @@ import { trackEnd } from "./follow/body-end.ts";
 import { replaceWithCopy } from "./follow/context-writes.ts";
 import { isSameResponse } from "./follow/step-run.ts";
 
-/** Shorter responses are buffered, so that losing the lock while they're written can still produce a 503. */
+/** Responses up to this size are buffered. If the lock is lost during buffering, the client can still get a 503. */
 const COLLECTED_BYTES = 65_536;
 
 /** Replaces `c.res` with a copy whose last byte is sent only after `release`, which must not reject. */

@@ -21,8 +21,8 @@ import { watchStatus } from "./own-status.ts";
 import { type Recorded, record } from "./recording.ts";
 import type { Output } from "./send.ts";
 
-// The work lasts until the response ends, even if the client disconnects. That response is stored unless a timeout may
-// have produced it. A rejection releases the key only if it came from the handler.
+// A Node handler's work lasts until its response ends, even if the client disconnects. The response is stored unless a
+// timeout may have produced it. A response that rejects the request releases the key only if the handler produced it.
 //
 // These rules are frozen; see the table in docs/guides/responses.md. Handlers that don't fit them call `commit()`.
 
@@ -31,7 +31,7 @@ export interface NodeCall<Given> {
   readonly response: ServerResponse;
   /** The framework's response object. */
   readonly given: Given;
-  /** A handler that leaves the response to later code, as with `next(error)`, does so through `passOn`. */
+  /** Calls the handler. If it leaves the response to later code, as with `next(error)`, this must call `passOn`. */
   callHandler(given: Given, passOn: (error: unknown, next: () => void) => void): unknown;
   /** Whether the framework's own timeout has fired. */
   hasTimedOut(): boolean;
@@ -63,8 +63,8 @@ export function followHandler<Given extends object>(
     return awaitedReply.watch(callbacks);
   });
   const stopWatchingSocket = watchDestroy(target.req?.socket, () => lastAct.note("hang up"));
-  // Stop recording only if the handler ended by destroying the socket. Otherwise, a destroyed socket means the client
-  // disconnected, and a callback may still respond.
+  // Stop recording only if the handler's last action was to destroy the socket. In any other case, a destroyed socket
+  // means the client disconnected, and one of the handler's callbacks may still write the response.
   void lastAct.known.then((act) => {
     isRunning = false;
     if (act === "hang up") recording.stop();
@@ -77,14 +77,16 @@ export function followHandler<Given extends object>(
   }
 
   function passOn(error: unknown, next: () => void): void {
-    // An upstream timeout may have set its status and stopped the handler without sending its response yet.
+    // If other code changed the status, the error may not be the handler's own. An upstream timeout may have set that
+    // status and stopped the handler, without sending its response yet.
     const isOvertaken = target.statusCode !== statusBefore && !ownStatuses.has(target.statusCode);
     if (!target.headersSent && !(error && isOvertaken)) passedOn = { error };
     if (error) {
       lastAct.note(meaningOf(error).status);
       recording.fail();
     }
-    // Express closes the connection if an error follows the response.
+    // If the end of the response is being delayed, delay `next` too. Express closes the connection when it gets an
+    // error after a response.
     recording.afterEnd(next);
   }
 
@@ -104,7 +106,8 @@ export function followHandler<Given extends object>(
   }
   const result = run();
   const settled = result.catch(() => {});
-  // Work started by a stranded handler may continue, so a key that would be released stays in progress.
+  // A stranded handler awaits a Fastify reply that will never settle. Treat it as ended, unless that would release the
+  // key. In that case the key stays in progress, because work the handler started may still be running.
   const stranded = awaitedReply.stranded.then(() => repeatsAfterCutOff(rules) && settled);
   const ended = Promise.race([settled, stranded]);
 
@@ -114,7 +117,7 @@ export function followHandler<Given extends object>(
     if (hasTimedOut()) throw new Error("the framework sent a timeout response.");
     const { status } = recorded;
     const response = toResponse(recorded);
-    // Even a response without a body isn't finished when its headers are written.
+    // Wait for the response to end even if it has no body. Writing the headers doesn't finish it.
     if (!response.body) await readUpTo(recorded.body, rules.maxAnswerBytes);
     const stored = { ...(await readResponse(response, rules)).stored, status };
     const error = passedOn?.error;
@@ -128,7 +131,8 @@ export function followHandler<Given extends object>(
     if (!isFreeing) return kept;
     // Stopping delivers the withheld `finish` and `close` events, which the handler may be waiting for.
     recording.stop();
-    // A timeout inside the handler may also have set this status.
+    // A timeout inside the handler may also set this status. Without Retry-After, release the key only if setting the
+    // status was the handler's last action.
     if (mayBeTimeout(said.status) && !invitesRetry(said) && said.status !== (await lastAct.known))
       throw new Error("a timeout may have caused the response's error status.");
     return undefined;
@@ -138,10 +142,12 @@ export function followHandler<Given extends object>(
     const { status } = head;
     if (passedOn?.error) return false;
     const isTimeoutStatus = TIMEOUT_STATUSES.includes(status);
-    // After `next()`, downstream code acts as the handler. It has no proxy, so only the status is known.
+    // After `next()`, downstream code writes the response. It doesn't use the proxy from `watchStatus`, so there's no
+    // record of who set the status. Judge by the status alone.
     if (passedOn) return isTimeoutStatus || (isFreeing && mayBeTimeout(status));
     if (ownStatuses.has(status)) return false;
-    // A 500 after the handler finishes comes from the framework, for example when it can't serialize a value.
+    // A 500 is suspect only while the handler is running. Afterward it comes from the framework, for example when the
+    // framework can't serialize a value.
     const ending = classifyResponse(head);
     return isFreeing || isTimeoutStatus || ending === "refused" || (ending === "failed" && isRunning);
   }
@@ -154,7 +160,7 @@ export function followHandler<Given extends object>(
     .then(classify)
     .finally(recording.stop)
     .finally(stopWatchingSocket)
-    // The key stays in progress while the handler is known to be running.
+    // The outcome is unknown. Keep the key in progress for as long as the handler is known to be running.
     .catch(() => ended.then(() => storedOutcomeAfterCutOff(rules)));
   const mustNotWait = afterCollecting(recording.begun);
   return { result, release: recording.release, verdict, mustNotWait, abandon() {} };
@@ -171,7 +177,7 @@ function toResponse({ status, headers, body }: Recorded): Response {
 
 /**
  * Only errors from http-errors or @fastify/error count as the handler's own response. Any other error's status may come
- * from a request that failed partway through the work.
+ * from an outgoing call that failed partway through the work.
  */
 function isHttpError(error: unknown): boolean {
   const { name, expose } = Object(error);

@@ -6,15 +6,18 @@ import { keepBody } from "./keep-body.ts";
 import type { KeptOpen } from "./keep-open.ts";
 import { overlay } from "./overlay.ts";
 
-// A stream may run until its client disconnects, so the close can't stay hidden from the handler. Once the handler sees
-// the close, its response may be incomplete and isn't stored. A handler that never checks still completes the response
-// for a retry.
+// `keepOpen` hides a client's disconnect from the handler. A streaming handler may run until its client disconnects,
+// though, so this module reveals the disconnect after a grace period. A handler that sees it may stop early, so its
+// response isn't stored. A handler that never checks for a disconnect still completes its response for a retry.
 
 /** Grace period for completing a stream after a disconnect, whether or not the handler checks for one. */
 const WITHOUT_CALLER_MS = 1800;
 
 export interface FollowedStream {
-  /** Runs a Node call that writes to the response. Node's own checks for a close aren't attributed to the handler. */
+  /**
+   * Runs a Node call that writes to the response. If Node checks whether the response is closed during the call, that
+   * doesn't count as the handler checking.
+   */
   write(call: () => unknown): unknown;
   stop(): void;
 }

@@ -55,7 +55,8 @@ export async function handleOnNode<Args extends readonly [ParsedRequest, object]
           { ...rules, inherited },
           run.signal,
         );
-        // The framework must see the handler finish before there can be a response to store.
+        // Return the handler's result to the framework without waiting for `guard`. The framework must see the handler
+        // finish before there can be a response to store.
         started.resolve(work.result);
         return work;
       },

@@ -1,8 +1,8 @@
 import type { IncomingMessage } from "node:http";
 import { overlay } from "./overlay.ts";
 
-// Node discards an unread body when the client disconnects, and parsers skip such requests. The handler would then
-// waste the key on an error, even though the whole request arrived.
+// When the client disconnects, Node discards an unread body and parsers skip the request. The handler would then fail
+// even though the whole request arrived, and its error response would use up the key.
 
 /** Keeps a fully received body readable after the client disconnects. Returns an undo function. */
 export function keepBody(request: IncomingMessage): () => void {

@@ -34,7 +34,7 @@ export function keepOpen(target: ServerResponse, onCallerGone: () => void): Kept
   function hideClose(): void {
     withheld.add("close");
     showClosed ??= lookOpen(target, () => showInterest());
-    // A stream may be waiting on backpressure.
+    // Wake any stream that's waiting for `drain`, because a closed connection never emits it.
     emit("drain");
     onCallerGone();
   }
@@ -74,7 +74,7 @@ export function keepOpen(target: ServerResponse, onCallerGone: () => void): Kept
  * @param onAsk - Called when any code checks whether the response is closed.
  */
 function lookOpen(target: ServerResponse, onAsk: () => void): () => void {
-  // Express watches the socket while it sends a file.
+  // Provide a stand-in socket that isn't closed, because Express watches the socket while it sends a file.
   const socket = new Socket();
   const open = { socket, closed: false, destroyed: false, writableFinished: false, writableNeedDrain: false };
   const uncover = overlay(target, open);

@@ -1,8 +1,8 @@
 import { withResolvers } from "../../runs/with-resolvers.ts";
 
-// A function that returned may have left work to a callback, and one that's still running may be overtaken by its own
-// timer. An action is therefore only known to be the handler's last if the handler finished without waiting for
-// anything after it.
+// Tracks a handler's last action, such as setting a status. An action counts as the last only if the handler then
+// finishes without waiting for anything. Otherwise the action may not be the handler's final outcome: a callback may
+// still be working after the handler returned, or the handler's own timer may have responded while it was running.
 
 export interface LastAct<Act> {
   note(act: Act): void;

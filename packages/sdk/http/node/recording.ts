@@ -30,7 +30,7 @@ export interface Recording {
 
 /**
  * @param output - Where calls are forwarded. Its methods may be replaced later.
- * @param maxBytes - Maximum useful body size.
+ * @param maxBytes - The largest body that can be stored.
  */
 export function record(
   request: IncomingMessage,
@@ -55,7 +55,12 @@ export function record(
   let isReleased = false;
   let heldCalls: (() => void)[] | undefined;
 
-  /** @param head - Read before the call, because upstream middleware modifies it and will do so again on replay. */
+  /**
+   * Records one write to the response.
+   *
+   * @param head - The status and headers, read before the write is forwarded. Upstream middleware changes them during
+   * the write, and will make the same changes again on replay.
+   */
   function add(head: Head | undefined, [chunk, encoding]: readonly unknown[] = []): void {
     if (head) begun.resolve({ ...head, body });
     hasBegun = true;
@@ -97,7 +102,8 @@ export function record(
       const hasRoom = stream.write(() => output.write(...(isGone ? withoutCallback(args) : args)));
       add(head, args);
       if (!isGone) return hasRoom;
-      // A closed connection neither calls back nor drains.
+      // A closed connection never runs the write callback or emits `drain`, so run the callback here. Report
+      // backpressure only once the body is too large to store.
       callBack(args);
       return length <= maxBytes;
     },
@@ -117,7 +123,10 @@ export function record(
     },
   });
 
-  /** Makes the response look ended to the app. The spare throws what Node would, both now and on later changes. */
+  /**
+   * Delays the real `end` but makes the response look ended to the app, by ending a detached copy. The copy throws the
+   * same errors that Node would, both for this call and for later changes.
+   */
   function holdEnd(args: unknown[]): ServerResponse {
     const spare = spareOf(target);
     Reflect.apply(spare.end, spare, withoutCallback(args));
@@ -126,7 +135,8 @@ export function record(
     return target;
   }
 
-  // After a disconnect, no error handler will complete a response whose source closed early.
+  // If a piped source closes early and the client has disconnected, no error handler will complete the response. Mark
+  // the recording as interrupted.
   target.on("pipe", (source: Readable) =>
     source.once("close", () => source.readableEnded === false && callerGone.promise.then(cutOff)),
   );

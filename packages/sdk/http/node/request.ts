@@ -32,7 +32,7 @@ export function headOf(
   response.once("close", () => disconnected.abort());
   return {
     method,
-    // Only the path and the query are compared.
+    // The host is a placeholder, because only the path and the query are compared.
     url: `http://localhost${path.startsWith("/") ? "" : "/"}${path}`,
     headers: { get: (name) => headers[name]?.toString() ?? null },
     signal: disconnected.signal,
@@ -51,7 +51,8 @@ export async function describeParsed(
   limits: BodyLimits,
 ): Promise<RequestBody> {
   const hasBody = declaresBody(head);
-  // Express 4 sets the body to `{}` if no parser handles it, and a Fastify parser may pass the stream through.
+  // Neither value means the body was parsed: Express 4 sets `{}` if no parser handles the body, and a Fastify parser
+  // may pass the request stream through.
   const isParsed = parsed !== request && !isEmpty(parsed);
   const isUnread = hasBody && !isParsed && request.readableFlowing === null && !request.readableDidRead;
   const maxBytes = isUnread ? limits.unread : limits.parsed;
@@ -81,7 +82,7 @@ function describeUploads(uploads: unknown): unknown[] {
   return [[originalname, size, hash]];
 }
 
-/** A replacer is called for every byte of an uploaded Buffer, so it's only used when plain JSON fails. */
+/** Tries without a replacer first, because a replacer would be called for every byte of an uploaded Buffer. */
 function toJson(parsed: unknown): string | undefined {
   try {
     return JSON.stringify(parsed);

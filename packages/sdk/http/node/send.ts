@@ -55,7 +55,7 @@ export function sendInstead(target: ServerResponse, output: Output, answer: Node
   const emit = target.emit.bind(target) as (...args: unknown[]) => boolean;
   overlay(target, {
     finished: false,
-    // Loggers read the status after the response is sent, and must not see the handler's status.
+    // Loggers read the status on `finish` or `close`. Show them the status that was sent, not the handler's.
     emit(event: string, ...args: unknown[]) {
       if (event !== "finish" && event !== "close") return emit(event, ...args);
       const uncover = overlay(target, { statusCode: answer.status });

@@ -19,7 +19,7 @@ export type OnceBeginRequest = OnceCallId &
      * later calls.
      */
     readonly awaitedAttempt: number;
-    /** Whether that attempt's failure also ends this call. */
+    /** Whether this call also fails if the awaited attempt fails. */
     readonly shareFailure: boolean;
   };
 
