@@ -89,8 +89,9 @@ function merge(client: QuorumClient, states: readonly InspectReply[]): InspectRe
 }
 
 /**
- * Returns the fencing token recorded by a majority. A late voter may have a greater one that was never granted. If too
- * few nodes respond, returns the smallest, which never exceeds the lease's token.
+ * Returns the fencing token recorded by a majority. The greatest token isn't reliable, because a node that voted late
+ * may have one that was never granted. If too few nodes respond to show a majority, returns the smallest token, which
+ * never exceeds the lease's.
  */
 function agreeOnFence(fences: readonly number[], majority: number): number {
   return sharedBy(fences, majority) ?? Math.min(...fences);

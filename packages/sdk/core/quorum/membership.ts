@@ -50,9 +50,10 @@ export async function readMembership(
 /**
  * Admits a recovered node and returns whether it can vote again.
  *
- * Any majority that recorded a fencing token overlaps any majority of nodes that kept their data, so the greatest token
- * on those intact nodes is a safe minimum. If a majority lost its data, tokens continue from the greatest known token
- * and the current time.
+ * The node may have lost fencing tokens, so it's given a minimum that its new tokens must exceed. Every granted token
+ * was recorded by a majority, and any two majorities overlap. So if a majority of nodes kept their data, their greatest
+ * token is a safe minimum. If a majority lost its data, tokens continue from the greatest known token and the current
+ * time.
  */
 export async function admit(quorum: QuorumClient, node: QuorumNode, epoch: string): Promise<boolean> {
   const { values } = await sendToAll(quorum, {}, (other, options) => readMembership(quorum, other, options));

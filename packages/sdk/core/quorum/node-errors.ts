@@ -30,8 +30,9 @@ export function checkVersions([name]: readonly string[], numbers: number[]): num
 }
 
 /**
- * Returns the error to throw when too few nodes succeeded, normally `unavailable`. If rejections alone rule out a
- * majority, returns the first rejection. The same goes for non-Holdfast errors thrown by stores.
+ * Returns the error to throw when too few nodes succeeded, normally `unavailable`. If enough nodes rejected the request
+ * to rule out a majority, returns the first rejection instead. Likewise, if that many stores threw non-Holdfast errors,
+ * returns the first of those.
  */
 export function noMajority(
   { majority, nodes }: Quorum,

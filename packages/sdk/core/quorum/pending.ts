@@ -33,7 +33,7 @@ export class Pending {
     const reply = new Promise<true>((resolve) => {
       this.#onReply = () => resolve(true);
     });
-    // Without a timeout, leave it to the requests to keep the process alive.
+    // With no timeout, this timer shouldn't keep the process alive. The in-flight requests do that.
     const isBackground = ms >= MAX_TIMER_MS;
     return (await raceTimeout(this.#quorum.clock, ms, reply, this.#signal, isBackground)) ?? false;
   }

@@ -6,20 +6,23 @@ import type { Quorum, QuorumNode } from "./quorum.ts";
 import { createRound } from "./round.ts";
 
 export interface Question {
-  /** How many numbers each node returns. 0 means no. */
+  /** How many numbers each node returns, one per lock. A node returns 0 to vote no for that lock. */
   readonly count: number;
-  /** How many times to retry a failed request after the decision. */
+  /** How many times to retry a failed request once the result is known. */
   readonly retries: number;
   send(node: QuorumNode, options: RunOptions): Promise<number[]>;
 }
 
 export interface PollResult {
-  /** The greatest value a majority reached, 0 if no majority is possible, or `undefined` if too few nodes responded. */
+  /**
+   * For each lock, the greatest number that a majority of nodes met or exceeded. It's 0 if too many nodes voted no for
+   * a majority to be possible, or `undefined` if too few responded.
+   */
   readonly results: readonly (number | undefined)[];
   readonly errors: readonly NodeError[];
 }
 
-/** Asks all nodes for one number per lock, waiting until a majority decides each or all requests finish. */
+/** Requests one number per lock from every node. Returns once every lock has a result or all requests have finished. */
 export async function poll(quorum: Quorum, question: Question, options: RunOptions): Promise<PollResult> {
   options.signal?.throwIfAborted();
   const round = createRound(quorum, options, question.retries);

@@ -17,7 +17,7 @@ export interface QuorumNode {
   seen?: { readonly sentAt: Instant; readonly serverNow: number };
 }
 
-/** State carried between a waiting attempt's tries. */
+/** What a waiting attempt remembers from its earlier tries. */
 export interface EarlierTries {
   /** The node to ask first for the next `left` tries. */
   readonly first: QuorumNode | undefined;
@@ -43,8 +43,8 @@ export interface Quorum extends Omit<QuorumSettings, "waitUntil"> {
 export function createQuorum(caller: string, stores: readonly Store[], options: QuorumOptions): Quorum {
   const { waitUntil, ...settings } = parseOptions(caller, stores, options);
   const { clock, nodes } = settings;
-  // Random because another process may retry the same attempt. Generated lazily because Workers can't generate random
-  // numbers outside a request.
+  // The random part keeps try names unique when another process retries the same attempt. It's generated lazily because
+  // Workers can't generate random numbers outside a request.
   let random: string | undefined;
   let tries = 0;
   let epochs = 0;
@@ -86,7 +86,10 @@ export function createQuorumClient(quorum: Quorum, namespace: string, emit: Emit
   };
 }
 
-/** Reduces a remaining duration by the configured clock drift. Leases already allow for 1%. */
+/**
+ * Reduces a remaining duration by the configured clock drift. Dividing by 0.99 offsets the 1% that every lease already
+ * deducts.
+ */
 export function deductDrift({ driftFactor }: Quorum, ms: number): number {
   return Math.floor((ms * (1 - driftFactor)) / 0.99);
 }

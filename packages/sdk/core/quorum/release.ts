@@ -27,7 +27,7 @@ export async function endAttempt(
   const { results, errors } = await poll(client, question, options);
   if (results.includes(undefined) && errors.length > nodes.length - majority)
     throw noMajority(client, errors);
-  // If the result is undecided, an unresponsive node may have had the lease.
+  // Count an undecided result as held, because an unresponsive node may have had the lease.
   return results.every((held) => held !== 0);
 }
 

@@ -52,7 +52,7 @@ export function createRound(quorum: Quorum, options: RunOptions, retries = 0): R
         return { value, durationMs: node.latencyMs };
       } catch (thrown) {
         const error = new NodeError(node.label, thrown);
-        // An abort says nothing about the node.
+        // The caller aborted, which says nothing about the node's health, so don't report a vote.
         if (signal?.aborted) return { error, durationMs: elapsedMs(clock, started) };
         node.latencyMs = undefined;
         return { error, durationMs: reportVote(errorToVote(error)) };

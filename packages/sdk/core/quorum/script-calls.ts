@@ -7,8 +7,9 @@ import type { Reply, RunOptions, Store } from "../store/store.ts";
 import { quorumCommands } from "./commands.ts";
 import type { Quorum } from "./quorum.ts";
 
-// A wrapper that forwards only `run` hides the quorum's commands, so the SDK calls `run` with its Lua scripts instead.
-// This file emulates those scripts' arguments and replies, and is used only with such wrappers.
+// Normally the SDK calls the quorum's commands directly. A store wrapper that forwards only `run` hides those commands,
+// so the SDK passes its Lua scripts to `run` instead. This file emulates those scripts' arguments and replies, and is
+// used only with such wrappers.
 
 export async function callScript(
   quorum: Quorum,
@@ -36,7 +37,7 @@ export async function callScript(
       if (reply.status === "granted")
         return ["granted", reply.fence, reply.remainingMs, reply.owner, reply.serverNow];
       if (reply.status === "ended") return ["ended"];
-      // The script's reply format can't report orphaned votes.
+      // The script's reply format can't tell the caller that votes may have been left behind, so withdraw them here.
       if (reply.unsettled) await commands.takeBack([target], claim, terms, options);
       return ["held", reply.freeInMs, reply.heldForMs, 0, reply.serverNow];
     }

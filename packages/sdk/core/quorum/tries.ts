@@ -7,12 +7,15 @@ import type { Quorum, QuorumClient } from "./quorum.ts";
 import { proposeFence } from "./vote.ts";
 
 /**
- * How many tries first ask only the node that last voted no. After that, all nodes are asked concurrently in case that
- * node missed a release.
+ * After a node votes no, this many tries check with that node before contacting the others. The next try contacts all
+ * nodes concurrently, in case that node missed a release and would keep voting no.
  */
 const TRIES_WITH_FIRST = 3;
 const LONG_IN_ROUND_TRIPS = 5;
-/** More waiting attempts than a process usually has. Older ones are evicted, and their next try asks all nodes. */
+/**
+ * How many waiting attempts to remember, which is more than a process usually has. Beyond that, the oldest is
+ * forgotten, and its next try contacts all nodes.
+ */
 const MAX_WAITING = 1000;
 
 /** Tries once to acquire all the locks or none. If they're busy, the reply includes a retry delay. */
@@ -53,8 +56,9 @@ export function toAttempt({ attempt, owner }: Claim): Claim {
 }
 
 /**
- * Whether the lock has been held for a long time relative to a round trip. Asking one node first reduces load while the
- * lock is held, but adds a round trip once it's free, which is the usual case with short leases.
+ * Whether the lock has been held for a long time relative to a round trip. Only then is it worth checking with one node
+ * first. That check reduces load while the lock is held, but adds a round trip if it's free, and a short lease has
+ * usually ended by the next try.
  */
 function isHeldLong({ nodes, majority }: Quorum, heldForMs: number): boolean {
   const roundTrips = nodes.flatMap(({ latencyMs }) => latencyMs ?? []).sort((a, b) => a - b);
@@ -67,8 +71,8 @@ const MAX_RANGE_MS = 1000;
 
 /**
  * Returns the retry delay in milliseconds, randomized so clients don't split the vote again. The range grows with
- * consecutive splits and with how long the lock has been held. If a majority will be free sooner, the retry follows
- * shortly after that.
+ * consecutive splits and with how long the lock has been held. If the lock will be free on a majority of nodes before
+ * that delay is up, the retry comes shortly after it's free.
  */
 function retryInMs(
   { clock }: Quorum,

@@ -29,16 +29,16 @@ export interface AcksOptions {
 /** Implements the `acks` option. It's an object so that bundles without the option can omit the code. */
 export interface Acks extends Required<AcksOptions> {
   /**
-   * Call this before each script execution. WAIT only covers its own connection's writes, so the first call verifies
-   * that the server runs both commands in a request on one connection.
+   * Call this before each script execution. WAIT only covers writes made on its own connection, so the script and WAIT
+   * must share one. The first call verifies that the server runs a request's two commands on the same connection.
    *
    * @throws HoldfastError `refused` if it doesn't, or `unauthorized` if the check isn't permitted.
    */
   begin(send: SendCommand, traits: ServerTraits): Promise<Acknowledgement>;
   /**
-   * Forces waiters to confirm grants received by notification. Another client's release wrote the grant without waiting
-   * for replicas, so this sets the notification's lease to 0 ms. The waiter then sends an acquire request, which does
-   * wait for acknowledgment.
+   * Forces waiters to confirm grants received by notification. Such a grant was written by another client's release,
+   * which didn't wait for replicas. This rewrites the notification's lease to 0 ms, so the waiter has to send an
+   * acquire request, and that request does wait for replicas.
    */
   unproven(subscribe: Subscribe): Subscribe;
 }

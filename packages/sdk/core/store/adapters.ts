@@ -27,8 +27,8 @@ export function isRedisClient(value: unknown): boolean {
  */
 export function wrongClient(needs: string, client: unknown): HoldfastError {
   const adapter = storeFor(client);
-  // Don't suggest the adapter that was just called. If it rejected the value, that's an outdated client or a pipeline,
-  // which no store can use.
+  // Don't suggest the adapter that was just called. If that adapter rejected its own kind of client, the value is an
+  // outdated client or a pipeline, and no store can use those.
   const isOther = adapter !== undefined && !needs.startsWith(adapter.slice(0, adapter.indexOf("(")));
   if (isOther) return invalid(`${needs}. For this client, use ${adapter}.`);
   if (hasFunction(client, "idFromName"))

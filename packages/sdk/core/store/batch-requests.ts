@@ -48,7 +48,7 @@ export function batchRequests(clock: Clock, send: SendCommands): SendCommands {
   };
 
   function isFull(): boolean {
-    // Some `fetch` implementations ignore the signal and never settle.
+    // Stop counting aborted requests, because some `fetch` implementations ignore the signal and never settle.
     if (open.size >= maxOpen) for (const signal of open) if (signal.aborted) open.delete(signal);
     return open.size >= maxOpen;
   }
@@ -87,9 +87,11 @@ function batchSize(calls: readonly Call[]): number {
 }
 
 /**
- * Sends calls as one batch and settles them. If the whole request is rejected, its size or a single command may be the
- * cause, so the batch is recursively halved and resent until only calls that fail on their own are rejected. Callers
- * are notified of each resend because their commands may have run, for example if only the reply was too large.
+ * Sends calls as one batch and settles them. If the server rejects the whole request, its size or a single command may
+ * be the cause. The batch is then halved and resent recursively, so a call is rejected only if it fails on its own.
+ *
+ * Callers are notified of each resend because their commands may already have run, for example if only the reply was
+ * too large.
  */
 async function sendBatch(request: SendCommands, calls: readonly Call[]): Promise<void> {
   const [first, second] = calls;

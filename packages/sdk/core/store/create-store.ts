@@ -77,7 +77,10 @@ export function createStore(transport: Transport, options: StoreTiming = {}): St
 export function storeOver(transport: Transport, { clock, retry, timeoutMs, acks }: ParsedTiming): Store {
   const { listen, traits = {} } = transport;
   const subscribe = listen && subscribeBy(clock, timeoutMs, listen);
-  /** Kept per incoming request, because a Worker doesn't let one request await another request's I/O. */
+  /**
+   * In a Worker, each incoming request gets its own batching and loader state, because one request can't await
+   * another's I/O.
+   */
   const scope = perRequest(() => ({
     send: transport.opensConnections ? batchRequests(clock, transport.send) : transport.send,
     loaders: new Map(),
@@ -132,7 +135,10 @@ function withHost<T>(outcome: TryOutcome<T>, host: string | undefined): TryOutco
   return { ...outcome, text: `${outcome.text ?? outcome.retry}. Its host is ${host}` };
 }
 
-/** Raises a short attempt timeout to the usual share of the budget, because the attempt also waits for replicas. */
+/**
+ * Raises a short attempt timeout to the standard one for this budget (`tryTimeoutMs`). The attempt needs the extra time
+ * because it also waits for replicas.
+ */
 function withTimeForReplicas(options: RunOptions): RunOptions {
   const { budgetMs = 0, attemptMs: requestedMs = Number.POSITIVE_INFINITY } = options;
   return { ...options, attemptMs: Math.max(requestedMs, tryTimeoutMs(budgetMs)) };

@@ -4,9 +4,9 @@ import type { Store } from "./store.ts";
 export type EndpointStore = Store & Required<Pick<Store, "subscribe" | "scan">>;
 
 /**
- * Creates a store lazily on first use. Builds import modules without secrets, and apps may load environment variables
- * after their imports, so a missing variable must not fail any earlier. If `create` throws, the call rejects with that
- * error and the next call tries again.
+ * Creates a store lazily, so a missing environment variable causes no error until first use. That matters because
+ * builds import modules without secrets, and apps may load environment variables after their imports. If `create`
+ * throws, the call rejects with that error and the next call tries again.
  */
 export function deferredStore(create: () => EndpointStore): Store {
   let created: EndpointStore | undefined;

@@ -53,9 +53,12 @@ function dynamicNamespace(current: () => string): Namespace {
   };
 }
 
-/** Warns if this client ignores `HOLDFAST_NAMESPACE`. The CLI honors it, so it wouldn't see this client's locks. */
+/**
+ * Warns if this client ignores `HOLDFAST_NAMESPACE`. The CLI does use that variable, so it would look in a different
+ * namespace and miss this client's locks.
+ */
 function warnOfUnusedVariable(apiName: string): void {
-  // workerd loads `process` on first use, which consumes most of the free plan's per-request CPU limit.
+  // Skip the check in Workers. It reads `process`, and loading that uses most of the free plan's per-request CPU limit.
   if (isWorkerd()) return;
   const variable = readNamespaceVariable(processEnv());
   if (variable === "" || variable === DEFAULT_NAMESPACE) return;

@@ -70,7 +70,8 @@ export function createRestStore(apiName: string, options: RestStoreOptions): Sto
     throw invalid(`${apiName}: env must be an object, such as a Worker's env.`);
   const timing = parseStoreTiming("restStore", rest);
 
-  // An explicit but empty option doesn't fall back to the environment, which might specify a different database.
+  // Use the environment only if `url` and `token` are both omitted. If one was passed but is empty, falling back could
+  // connect to a different database than the caller intended.
   if (!("url" in options || "token" in options)) return storeFromEnv(apiName, env, fetch, timing);
 
   if (env !== undefined) throw invalid("restStore: don't combine env with url or token.");
@@ -84,7 +85,10 @@ export function createRestStore(apiName: string, options: RestStoreOptions): Sto
   });
 }
 
-/** Configures the store from environment variables on its first call, after which the namespace is fixed too. */
+/**
+ * Configures the store from environment variables on its first call. The default namespace is read at the same time and
+ * doesn't change afterward.
+ */
 function storeFromEnv(
   apiName: string,
   env: object | undefined,
@@ -166,7 +170,7 @@ function decode(
   const [first] = replies ?? [];
   const line = first && "error" in first ? first.error : "";
   if (replies && line && isQuotaError(line)) return replies;
-  // Only quote protocol errors. Any other body could be a proxy page that echoes the request.
+  // Quote the body only if it's a REST protocol error. Any other body could be a proxy page that echoes the request.
   const isQuoted = line !== "" && status < 500;
   const blocked = replies ? "" : cloudflareError(text);
   const describe = () =>
@@ -180,7 +184,7 @@ function decode(
       {
         retry: "status",
         text: describe(),
-        // A Worker gets 530 for a host that doesn't exist.
+        // 530 isn't an outage: it's what a Worker gets for a host that doesn't exist.
         isOutage: status >= 500 && status !== 530,
         afterMs: retryAfterMs(headers.get("retry-after"), clock),
       },
