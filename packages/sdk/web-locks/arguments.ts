@@ -86,8 +86,8 @@ function notSupported(message: string): DOMException {
 const RESERVED = "-";
 
 /**
- * Returns the name to pass to `locks`. An empty name isn't allowed there, so it maps to a reserved name. Other names
- * are unchanged.
+ * Returns the name to pass to `locks`. Web Locks allows an empty name but `locks` doesn't, so the empty name becomes
+ * `RESERVED`. Other names are unchanged.
  *
  * @throws RangeError if the name is too long. Hashing would work for locking, but `query()` couldn't return the name.
  */

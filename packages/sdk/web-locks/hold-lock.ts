@@ -32,7 +32,10 @@ class GrantedLock implements Lock {
   }
 }
 
-/** How long to wait for the release before settling the request. The release is queued behind earlier requests. */
+/**
+ * Maximum wait for the release before the lock request settles anyway. The release can be slow because it's queued
+ * behind the manager's earlier tasks.
+ */
 const PATIENCE_MS = 750;
 
 /**
@@ -81,8 +84,8 @@ export function holdLock(
     if (settled) return;
     stop();
     reportLoss(why, cause);
-    // If the signal aborted but the lease is still valid, the client is closing. Keep the lease so the callback can
-    // finish.
+    // A lease that's still valid only has an aborted signal if the client is closing. Don't release it in that case, so
+    // the callback can finish.
     if (lease.signal.aborted && lease.remainingMs() > 0) return;
     // Stops the renewal, and releases the lease if it still exists.
     lease.release().catch(() => {});

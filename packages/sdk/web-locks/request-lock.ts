@@ -17,12 +17,15 @@ export function requestLock(
   const { withoutWaiting, whileWaiting } = context.options;
   const lock = context.locks.readWrite(nameInLocks);
   const verbs = mode === "shared" ? lock.read : lock.write;
-  /** Cancels the wait in the store. Aborts after the caller's signal does, once all earlier tasks have finished. */
+  /**
+   * Cancels the wait in the store. When the caller's signal aborts, `leave` aborts this controller, but only after the
+   * manager's earlier tasks have finished.
+   */
   const wait = new AbortController();
   const result = deferred<unknown>();
   /** Set when the request joins the store's queue, and resolved when it leaves. */
   let place: Deferred<void> | undefined;
-  /** A lease that was granted after the abort. */
+  /** A lease that was granted after the caller's signal aborted. `leave` releases it. */
   let lateLease: Lease | undefined;
   const contender: Contender = { name: request.name, stolenBy: 0 };
   const settle: Settle = {
@@ -103,8 +106,8 @@ export interface ManagerContext {
   readonly locks: LocksBelow;
   readonly options: ManagerOptions;
   /**
-   * Returns the current task queue. In a Worker, each incoming request needs its own, because a task may be terminated
-   * along with the request that added it.
+   * Returns the current task queue. In a Worker, each incoming HTTP request needs its own queue, because a task may be
+   * terminated when the HTTP request that added it ends.
    */
   readonly queue: () => ManagerQueue;
 }

@@ -19,9 +19,9 @@ export interface Settle {
 }
 
 /**
- * Creates the spec's lock task queue. Concurrent requests could reach the store out of order, so each task waits for
- * its response before the next one starts. If a request has to wait for the lock, its task finishes once the store has
- * queued it.
+ * Creates the spec's lock task queue. Concurrent calls could reach the store out of order, so each task waits for the
+ * store's response before the next task starts. If a lock request has to wait for the lock, its task finishes as soon
+ * as the store has added it to the waiters.
  */
 export function createQueue() {
   let last: Promise<unknown> = Promise.resolve();

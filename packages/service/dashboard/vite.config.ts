@@ -3,7 +3,7 @@ import type { UserConfig } from "vite";
 
 const root = fileURLToPath(new URL("site", import.meta.url));
 
-/** Only import types from dependencies, because `npm start` builds the site without installing them. */
+/** This file must import only types from dependencies, because `npm start` builds the site without installing them. */
 export default {
   root,
   // Relative, because a reverse proxy may mount the service under a subpath.

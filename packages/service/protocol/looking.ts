@@ -16,7 +16,10 @@ import {
   within,
 } from "./values.ts";
 
-/** Any of these makes the service examine all locks. Results can be a few seconds stale. */
+/**
+ * Sort and filter parameters. Setting any of them makes the service examine all locks, and the results can be a few
+ * seconds stale.
+ */
 const sorting = {
   sort: z
     .enum(["name", "waiting", "held", "ends"])

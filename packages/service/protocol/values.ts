@@ -15,7 +15,11 @@ export const LIMITS = {
   page: { min: 1, max: 100 },
 } as const;
 
-/** Zod's `max` counts code points, which can take two UTF-16 code units. Unpaired surrogates can't be URL-encoded. */
+/**
+ * A string limited to the lock name length. The extra check is needed because the limit is in UTF-16 code units, but
+ * Zod's `max` counts code points, which can take two units. `lockName` also rejects unpaired surrogates, which can't be
+ * URL-encoded.
+ */
 const text = z
   .string()
   .max(LIMITS.nameLength.max, { abort: true })
@@ -56,7 +60,7 @@ const cursorSchema = (before = "", other = "") => {
     .describe("The cursor returned with the previous page.");
 };
 export const keyCursor = cursorSchema();
-/** A job list position if it starts with a dot; otherwise, a SCAN cursor for unlisted jobs. */
+/** A dot followed by an offset into the job list, or a SCAN cursor for finding jobs that aren't in that list. */
 export const jobCursor = cursorSchema("\\.?");
 /** A SCAN cursor, prefixed with the node number in a quorum. Sorted lists use a position or name instead. */
 export const lockCursor = cursorSchema("(?:\\d{1,2}\\.)?", "after-[\\w-]+");

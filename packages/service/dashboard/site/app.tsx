@@ -60,7 +60,7 @@ function App() {
   useEffect(() => {
     document.title = signedIn === null ? "Sign in · Holdfast" : formatTitle(at);
   }, [at, signedIn]);
-  // Alert links specify a tenant.
+  // Links in alerts specify a tenant. Switch the operator to that tenant, then remove it from the URL.
   const { tenant: linked } = choices.value;
   useEffect(() => {
     if (linked === undefined || signedIn === null) return;

@@ -14,12 +14,14 @@ import { mayName } from "./rights.ts";
 const MAX_ENTRIES = 10_000;
 const KEPT_S = 90 * 86_400;
 const MAX_LENGTH = 512;
-/** Entries are stored as one JSON field, because the client would parse a separate value like `42` as a number. */
+/**
+ * Each entry is one JSON field. With a field per value, the Redis client would parse a string like `42` as a number.
+ */
 const FIELD = "entry";
 
 type Audited = Omit<AuditEntry, "id" | "at" | "actor" | "actorLabel">;
 
-/** Never delays the response or throws, because the action has already happened. */
+/** Records an action in the audit log. Never delays the response or throws, because the action has already happened. */
 export function audit(c: ServiceContext, entry: Audited, tenant?: string): void {
   const { service, principal } = c.var;
   const namespace = service.namespaceOf({ tenant: tenant ?? principal.tenant });
@@ -73,7 +75,10 @@ function shorten(text: string): string {
   return text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH - 1)}…` : text;
 }
 
-/** Denied callers can retry indefinitely, so each isolate logs one denial per second per status and namespace. */
+/**
+ * Denied callers can retry indefinitely, so each isolate logs at most one denial per second for each combination of
+ * status and namespace.
+ */
 const PAUSE_MS = 1000;
 
 const getRefusals = /* @__PURE__ */ mapPerService<{ openAt: number; leftOut: number }>(500);

@@ -11,7 +11,7 @@ import { lookUpKey } from "./key-cache.ts";
 import { type KeyRecord, keyIdIn } from "./key-records.ts";
 import { inTenant, TENANT_HEADER } from "./rights.ts";
 
-/** Longer than any key. Servers reject headers with longer tokens. */
+/** No API key is this long, and HTTP servers reject headers with longer tokens. */
 const MAX_TOKEN_LENGTH = 8192;
 
 const OPERATOR: Principal = {
@@ -75,8 +75,9 @@ const limiters = /* @__PURE__ */ mapPerService<Ratelimit>(500);
 const refusals = /* @__PURE__ */ mapPerService<{ readonly since: number; readonly reset: number }>(1000);
 
 /**
- * Allows every request if the database doesn't respond, because wrongly rejecting a renewal would lose the lease.
- * Requests that need the database then fail with the real cause, and quorum locks keep working.
+ * Enforces the caller's rate limit. If the database doesn't respond, the request is allowed, because wrongly rejecting
+ * a renewal would lose the lease. Requests that need that database then fail with the real cause, and quorum locks keep
+ * working.
  *
  * @returns The draft-ietf-httpapi-ratelimit-headers headers, or none if there's no limit.
  */

@@ -139,7 +139,8 @@ function withQuery(path: string, query: Query): string {
 }
 
 function limited(signal?: AbortSignal): AbortSignal {
-  // An `AbortSignal.timeout` that only `AbortSignal.any` references can be garbage-collected before it fires.
+  // Use a timer instead of `AbortSignal.timeout`. That signal can be garbage-collected before it fires if only
+  // `AbortSignal.any` references it.
   const timeout = new AbortController();
   setTimeout(() => timeout.abort(new DOMException("signal timed out", "TimeoutError")), TIMEOUT_MS);
   return signal === undefined ? timeout.signal : AbortSignal.any([signal, timeout.signal]);

@@ -21,8 +21,8 @@ interface Timed {
 }
 
 /**
- * Updates the local clock's offset from the service's time, if the response has it. Uses the fastest response so far,
- * which is the most accurate.
+ * Updates the offset between the local clock and the service's clock, if the response includes the service's time.
+ * Ignores responses slower than the fastest one so far, because they give a less accurate offset.
  */
 export function setClock(
   { jobs = [], asOf, now: then = asOf ?? jobs[0]?.now }: Timed,

@@ -16,7 +16,7 @@ interface Props {
   readonly onBroken: (message: string) => void;
 }
 
-/** Revokes only the displayed leases. They may expire while the user types, and the next holder must keep the lock. */
+/** Revokes only the displayed leases, so anyone who acquires the lock while the user types isn't affected. */
 export function BreakDialog({ session, lock, holder, onClose, onBroken }: Props) {
   const { current: shown } = useRef(holder === undefined ? lock.holders : [holder]);
   const left = shown.filter(({ hash }) => lock.holders.some((other) => other.hash === hash));

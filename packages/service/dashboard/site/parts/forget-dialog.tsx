@@ -12,7 +12,7 @@ interface Props {
   readonly onAnswered: (answer: ForgetResult) => void;
 }
 
-/** Clears only the displayed attempt. The key may run again while the user types, and that result must be kept. */
+/** Clears only the displayed attempt, so if the key runs again while the user types, the new result isn't cleared. */
 export function ForgetDialog({ session, report: { key, fence }, onClose, onAnswered }: Props) {
   // A stable ID makes it safe to retry after a lost response.
   const id = useMemo(() => randomToken(systemClock), []);

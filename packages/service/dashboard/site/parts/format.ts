@@ -65,7 +65,8 @@ function pad(value: number): string {
 }
 
 /**
- * Matches invisible characters, including fillers that look like spaces, because strings come from untrusted clients.
+ * Matches invisible characters, including fillers that look like spaces. Untrusted clients could hide these in a
+ * string, so the dashboard displays their code points.
  */
 const SHAPELESS = new RegExp(
   `(${[

@@ -60,7 +60,10 @@ function Row({ row }: { row: JobRow }) {
 
 type Job = Pick<JobRow, "overdue" | "lastSucceededAt" | "runs">;
 
-/** Shows the latest run. An overdue job shows `missed` unless that run failed, since an old success would mislead. */
+/**
+ * Shows the state of the job's latest run. If the job is overdue and that run didn't fail, shows `missed`, because an
+ * old success would be misleading.
+ */
 export function Latest({ job }: { job: Job }) {
   const latest = findLatest(job.runs);
   const state = stateOfJob(job);

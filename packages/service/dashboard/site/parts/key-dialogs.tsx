@@ -41,7 +41,8 @@ export function CreateKeyDialog({ session, onClose, onMade }: CreateProps) {
               name="scopes"
               value={scope}
               defaultChecked={scope === "locks:acquire"}
-              // Anyone who can create keys has locks:admin, which includes locks:take-over.
+              // Users can only grant scopes they have. locks:take-over is always enabled, because creating keys
+              // requires locks:admin, which includes it.
               disabled={scope !== "locks:take-over" && !session.me.scopes.includes(scope)}
             />
             <code>{scope}</code> <span class="muted">{about}</span>

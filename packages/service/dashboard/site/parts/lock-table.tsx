@@ -90,7 +90,7 @@ function Row({ row }: { row: LockRow }) {
   );
 }
 
-/** Shows the number of active waiters, followed by the number that are `gone`. */
+/** Shows the number of active waiters, followed by the number of stale ones (disconnected or timed out). */
 function Queue({ waiting, gone = 0 }: LockRow) {
   return (
     <>

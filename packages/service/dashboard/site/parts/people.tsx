@@ -11,7 +11,7 @@ import { Fact, useFolded } from "./view.tsx";
 type Holder = InspectionBody["holders"][number];
 type Waiter = InspectionBody["waiters"][number];
 
-/** Additional rows are collapsed to leave room for the rest of the page. */
+/** How many rows to show at first. The others are collapsed to leave room for the rest of the page. */
 const FIRST = 5;
 
 interface HolderListProps {
@@ -100,7 +100,7 @@ function Share({ mode, weight }: { mode: string; weight: number }) {
   return <span class="kind">{mode}</span>;
 }
 
-/** Omits string metadata from the name, because `Rest` displays it. */
+/** Returns the props for `Who`. Drops metadata that's a plain string, because `Rest` already displays it. */
 function named<T extends { readonly metadata?: unknown }>({ metadata, ...person }: T) {
   return { ...person, metadata: typeof metadata === "string" ? undefined : metadata };
 }

@@ -11,7 +11,7 @@ interface Props {
   readonly onChoose: (from: number | null) => void;
 }
 
-/** A single tab stop. Arrow keys move between slots, and Enter lists a slot's runs. */
+/** The whole calendar is one tab stop. Arrow keys move between slots, and Enter lists a slot's runs. */
 export function RunCalendar({ calendar, unit, chosen, onChoose }: Props) {
   const place = useRef<HTMLDivElement>(null);
   const active = useSignal<number | null>(null);
@@ -93,7 +93,7 @@ function slotText({ from, runs }: Slot, unit: Unit): string {
 /** Returns the next nonempty slot in the key's direction. */
 function target(key: string, slots: readonly Slot[], { from }: Slot, unit: Unit): Slot | undefined {
   const { right, down } = STEPS[unit];
-  // The distance to move. It's reduced by 5% below, because a day can have 23 hours.
+  // How far to move, in ms. It's reduced by 5% below, because daylight saving time can shorten a day to 23 hours.
   const least = { ArrowRight: right, ArrowDown: down, ArrowLeft: -right, ArrowUp: -down }[key];
   if (key === "Home") return slots[0];
   if (key === "End") return slots.at(-1);

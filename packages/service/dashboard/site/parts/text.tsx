@@ -35,7 +35,7 @@ export function Metadata({ value }: { value: unknown }) {
   );
 }
 
-/** Trims trailing whitespace, which matters in names and values but not in errors. */
+/** Displays an error without its trailing whitespace, which is only significant in names and values. */
 export function ErrorText({ error }: { error: string }) {
   const lines = error.trimEnd().split("\n");
   return <Metadata value={lines.map((line) => line.trimEnd()).join("\n")} />;

@@ -2,7 +2,10 @@ import type { JobHistoryBody, JobPageBody } from "../../../protocol/index.ts";
 import { type Api, buildPath } from "../api/client.ts";
 import { isInTrouble, type Run } from "./runs.ts";
 
-/** The service can return empty pages before the last one, and each request is billed. */
+/**
+ * Maximum requests per page of jobs. The service can return empty pages before the last one, so filling a page may take
+ * several requests, and each one is billed.
+ */
 const MAX_REQUESTS = 5;
 const ENOUGH = 20;
 const LATEST_RUNS = 12;

@@ -11,7 +11,10 @@ const LAST_RETRY_MS = 15_000;
 const SILENCE_MS = 45_000;
 /** The stream stays open if the tab is hidden for less than this. */
 const HIDDEN_MS = 20_000;
-/** Edge platforms routinely close long streams. Closing sooner than this is treated as a failure. */
+/**
+ * A stream that closes sooner than this counts as a failure. Closing later is normal, because edge platforms routinely
+ * close long streams.
+ */
 const STEADY_MS = 5000;
 
 export type LiveState = "connecting" | "live" | "reconnecting" | "offline" | "paused" | "off";
@@ -22,7 +25,7 @@ export interface Watching {
   readonly api: Api;
   readonly only: { readonly name?: string; readonly prefix?: string };
   onEvent(event: LockEventBody): void;
-  /** Called when the stream opens. No later events are missed, so load existing data now. */
+  /** Called when the stream opens. Load existing data here, because the stream delivers every event from now on. */
   onOpen(): void;
 }
 
@@ -86,7 +89,8 @@ async function read(
 ): Promise<void> {
   const parser = createParser({
     onEvent: ({ event, data }) => {
-      // The history no longer reaches our last event, so reload.
+      // `gap` means the last event we received is no longer in the history, so we may have missed some. Reload the
+      // data.
       if (event === "gap") onOpen();
       if (event !== "lock") return;
       const happened = JSON.parse(data) as LockEventBody;

@@ -17,7 +17,7 @@ export async function loadKey(
   try {
     return await explainKey({ look: (ask) => api.send("POST", "/v1/tasks/look", ask) }, key, options);
   } catch (error) {
-    // A newer version wrote the record.
+    // `refused` means that a newer version of Holdfast wrote the record.
     throw hasCode(error, "refused") ? new ApiError(409, error.code, error.message) : error;
   }
 }

@@ -1,7 +1,8 @@
 import type { Run } from "./runs.ts";
 
-// The service can't start jobs, so the dashboard shows instructions that specify the occurrence. A request imitating
-// the scheduler could be attributed to a different occurrence, which would run the work twice.
+// The service can't start jobs, so the dashboard shows how to start one manually. The instructions always specify the
+// occurrence. If the user imitated the scheduler's request instead, it could be attributed to a different occurrence,
+// and the work would run twice.
 
 /** One way to start runs manually, with a copyable line for each run. */
 export interface Way {
@@ -28,7 +29,7 @@ export function listWays(runs: readonly Recorded[]): Way[] {
   return ways.filter(({ lines }) => lines.length > 0);
 }
 
-/** `holdfast run` records its process as metadata. */
+/** Whether `holdfast run` started this run. That command records its host, PID, and command as metadata. */
 function isCommand({ host, metadata }: Recorded): boolean {
   const recorded = Object(metadata) as { host?: unknown; pid?: unknown };
   return recorded.host === host && typeof recorded.pid === "number" && "command" in recorded;

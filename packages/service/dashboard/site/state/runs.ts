@@ -9,7 +9,10 @@ export function dueAt(run: Run): number {
   return run.scheduledAt ?? run.startedAt;
 }
 
-/** Returns the latest actual run, falling back to the latest entry. Expects runs sorted newest first. */
+/**
+ * Returns the latest run that wasn't skipped or missed. If there's none, returns the latest entry. Expects runs sorted
+ * newest first.
+ */
 export function findLatest(runs: readonly Run[]): Run | undefined {
   return runs.find(({ state }) => state !== "skipped" && state !== "missed") ?? runs[0];
 }
@@ -68,7 +71,7 @@ export function headline(error: string): string {
   return second !== undefined && /^\S+:$/.test(first) ? `${first} ${second}` : first;
 }
 
-/** Describes the problem. Errors take priority because they can cause missed runs. */
+/** Describes the job's problem. If it has both an error and missed runs, shows the error, which may be the cause. */
 export function describeProblem(job: Job, ago: (at: number) => string): string | undefined {
   if (!isInTrouble(job)) return undefined;
   const { lastSucceededAt, runs = [], error = findLatest(runs)?.error } = job;

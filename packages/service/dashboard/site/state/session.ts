@@ -69,7 +69,10 @@ export function signOut(because = ""): void {
   session.value = null;
 }
 
-/** Restores the session after a reload. Keys are only shown once, so discard one only if the service rejects it. */
+/**
+ * Restores the session after a reload. Discards the saved API key only if the service rejects it, because a key is only
+ * shown once and the user may not have a copy.
+ */
 export async function resume(failures = 0): Promise<void> {
   const stored = sessionStorage.getItem(STORED);
   if (stored === null) return;

@@ -73,7 +73,10 @@ function presentIn(inspection: InspectionBody | null): Happened[] {
   ].map((present) => ({ ...present, actor: "" }) as Happened);
 }
 
-/** Ends each hold when a conflicting one starts, because releases are recorded late and crashes aren't reported. */
+/**
+ * Ends each hold no later than the start of the next conflicting hold. They could otherwise appear to overlap, because
+ * releases are recorded late and crashes aren't reported.
+ */
 function endWithNext(spans: readonly Span[]): void {
   const held = spans.filter(({ heldFrom, fence }) => heldFrom !== undefined && fence !== undefined);
   held.sort((a, b) => (b.fence ?? 0) - (a.fence ?? 0));

@@ -131,12 +131,12 @@ export function LockView({ session, name }: { session: Session; name: string }) 
   );
 }
 
-/** Avoids a `once` lookup for ordinary locks that are in use. */
+/** Whether to look the name up as a `once` key. False for an ordinary lock that's in use, which saves the lookup. */
 function mayBeKey({ name, kind }: InspectionBody): boolean {
   return kind === undefined || keyOfLock(name) !== undefined;
 }
 
-/** Details are only available for the first 100 waiters. */
+/** Summarizes the queue. Stale waiters are only counted among the first 100, because the rest have no details. */
 function queueText({ waiting, waiters }: InspectionBody): string {
   const gone = waiters.filter((waiter) => waiter.gone).length;
   if (waiting === 0) return "empty";
@@ -168,7 +168,10 @@ function Summary({ lock }: { lock: InspectionBody }) {
   );
 }
 
-/** Sorting by ID isn't enough, because an expiration is only recorded when it's detected. */
+/**
+ * Sorts events by time, then by ID. IDs alone aren't enough, because an expiration only gets its ID when it's detected,
+ * which can be after later events.
+ */
 function byTime(a: LockEventBody, b: LockEventBody): number {
   const [timeA = 0, countA = 0] = a.id.split("-").map(Number);
   const [timeB = 0, countB = 0] = b.id.split("-").map(Number);
