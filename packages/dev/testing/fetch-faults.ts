@@ -73,8 +73,8 @@ export function applyFault(fault: FetchFault, next: Send, clock: Pick<Clock, "se
     const answers: Response[] = [];
     const execute = async () => {
       const answer = await next();
-      // Buffer the response so a delay affects only the reply. `delay-request` skips this because it's the only way to
-      // delay an event stream, which can't be buffered.
+      // Buffer the response so a delay affects only the reply. Don't buffer it for `delay-request`, because that's the
+      // only fault that can delay an event stream, and a stream can't be buffered.
       answers.push(fault.action === "delay-request" ? answer : await buffered(answer));
     };
     return disturb([{ error, ...fault }], fetchWire(clock), execute, () => {

@@ -64,7 +64,7 @@ function lambdaWarning(apiName: string): string {
 }
 
 /**
- * Says where to pass `waitUntil`. The compatibility classes have no such option, so they need a lock client that does.
+ * Says where to pass `waitUntil`. The compatibility classes have no such option, so it goes to `createLocks` instead.
  */
 function waitUntilAdvice(apiName: string, otherOptions: string): string {
   const isClass = /^[A-Z]/.test(apiName);

@@ -57,7 +57,7 @@ export class Executor {
     };
     if (!commands.some(waitsForReplicas)) return sendAll(await this.#engine.shared());
     // Use a dedicated connection, because WAIT would block other requests on the shared one. WAIT only covers writes
-    // made up to its connection's last command, so send a PING first to include earlier writes from other connections.
+    // that its connection has seen, so send a PING first.
     return this.#engine.isolated(async (connection) => {
       void this.#engine.own(connection, ["PING"]).catch(() => {});
       return sendAll(connection);

@@ -59,8 +59,8 @@ export async function writeOnce<T extends { readonly status: string }>(
   const { status } = reply;
   if (status === "uncertain") throw unknownOutcome(messages.stopped);
   if (status !== "lost") return reply;
-  // "lost" means that the script found no receipt of an earlier write. After a retry, that doesn't prove nothing was
-  // written: an interrupted script leaves no receipt, and the database can lose one.
+  // The lease had ended, and the script found no receipt of an earlier write. After a retry, an earlier request may
+  // still have written, because an interrupted script leaves no receipt and the database can lose one.
   if (wasRetried) throw unknownOutcome(LEASE_ENDED);
   throw new LockLostError(name, fence, state.loss ?? (state.leftMs() > 0 ? "taken" : "expired"));
 }

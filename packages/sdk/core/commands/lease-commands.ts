@@ -44,7 +44,7 @@ export interface LeaseCommands {
   takeBack(targets: readonly Target[], claim: Claim, terms: AttemptTerms, options: RunOptions): Promise<void>;
 }
 
-/** An orphan: state that an attempt may have left in the store for one lock. Unrelated to `queue.lua`'s leftovers. */
+/** State that an attempt may have left in the store for one lock. The cleanup code calls this an orphan. */
 export interface Leftover {
   readonly name: string;
   readonly claim: Claim;

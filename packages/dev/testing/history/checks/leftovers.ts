@@ -7,8 +7,8 @@ import type { OperationRecord } from "../operation-record.ts";
  * A failed or released operation soon disappears from the server. A failed operation's lease and queue entry are gone
  * `graceMs` after the last fault.
  *
- * If the history records all faults, the deadline is `promptMs` after the operation ends. If there's a client or server
- * fault, the deadline moves to soon after that fault.
+ * If the history records all faults, they're instead gone within `promptMs` of the failure. A client or server fault
+ * moves that deadline to soon after the fault.
  */
 export const leftovers: Check = perName(({ history, name, states, served }, measures, report) => {
   const { operations, faults, lastAt } = history;
