@@ -29,7 +29,8 @@ export function createNodes({ nodes, quorum, namespace }: CheckedOptions): Nodes
     const options = checkKnown(quorum ?? {}, KNOWN, "option");
     const labels = nodes.map(({ label }, i) => label ?? `node-${i + 1}`);
     const stores = nodes.map(({ url, token }) => restStore({ url, token }));
-    // Tenants share one membership, so new tenants don't have to wait before the nodes can vote.
+    // Store node membership in the service's namespace, so all tenants share it. Otherwise each new tenant would have
+    // to wait before the nodes could vote.
     const shared = { ...options, labels, membership: namespace };
     const storeFor: Nodes["storeFor"] = (waitUntil, given = stores) =>
       quorumStore(given, { ...shared, waitUntil });
@@ -56,12 +57,14 @@ function checkNodes(nodes: readonly LockNode[]): void {
 }
 
 /**
- * On a quorum, each acquire retry has its own owner, `<owner>.<retry>`, so a failed retry can be withdrawn without
- * affecting the next. The client's owner token covers all retries, and doubles as the attempt ID if the client didn't
+ * Matches `<owner>.<retry>` and captures the client's owner token.
+ *
+ * On a quorum, each acquire retry adds its own suffix to that token, so a failed retry can be withdrawn without
+ * affecting the next. The token without the suffix covers all retries. It's also the attempt ID if the client didn't
  * provide one.
  */
 const RETRY_OWNER = /^(.+)\.[\w-]{8}$/;
-/** Tokens have at most 128 characters. */
+/** An owner token has at most 128 characters, including the retry suffix. */
 const MAX_OWNER_LENGTH = 128 - ".12345678".length;
 
 export function withOwnerLimit(commands: LockCommands): LockCommands {

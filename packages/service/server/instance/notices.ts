@@ -3,7 +3,10 @@ import { family, sample } from "../prometheus.ts";
 import type { Service } from "./service.ts";
 import { perService } from "./service.ts";
 
-/** Counted per isolate. Every quorum request produces one vote per node, too many to store in the database. */
+/**
+ * Quorum event counts, kept in each isolate's memory. Every quorum request produces one vote per node, which is too
+ * many to store in the database.
+ */
 const getNotices = /* @__PURE__ */ perService(({ nodes }) => ({
   votes: new Map<string, Map<NodeVote, number>>(nodes?.labels.map((label) => [label, new Map()])),
   underReplicated: 0,

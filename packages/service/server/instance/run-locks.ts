@@ -3,8 +3,8 @@ import { timeLimits } from "./limits.ts";
 import { batchedLockStore, type TenantContext } from "./tenant.ts";
 
 /**
- * Inspects run locks on a quorum, where they're stored separately from run records. Otherwise a long run would look
- * crashed.
+ * Returns an inspector for the locks that job runs hold, or undefined without a quorum. A quorum stores these locks on
+ * its nodes, apart from the run records. Without checking the nodes, a long run would look crashed.
  */
 export function findLocksOfRuns(context: TenantContext): InspectsLocks | undefined {
   const { service } = context;

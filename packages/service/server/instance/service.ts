@@ -20,10 +20,13 @@ export interface Service {
   namespaceOf(owner: { readonly tenant?: string | undefined }): string;
 }
 
-/** More services than an app normally has. Evicted ones are recreated on demand. */
+/** Maximum cached services, which is more than an app normally has. Evicted ones are recreated on demand. */
 const MAX_KEPT = 32;
 
-/** Keyed by serialized options. Stores open connections per request, because edge runtimes can't share them. */
+/**
+ * Services by serialized options. Requests can share a service even on edge runtimes, which don't let them share
+ * connections, because its stores open connections per request.
+ */
 const services = /* @__PURE__ */ new BoundedMap<string, Service>(MAX_KEPT);
 /** Keyed by options object, to avoid serializing the options on every request. */
 const known = /* @__PURE__ */ new WeakMap<LockServiceOptions, Service>();

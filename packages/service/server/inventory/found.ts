@@ -47,12 +47,15 @@ export async function storeFound(context: TenantContext, found: Found): Promise<
   await Promise.all([listed, ...ofTenants]);
 }
 
-/** Keeps these tenants in the metrics and alerts. */
+/** Adds these tenants to the tenant list, so metrics and alerts keep covering them. */
 export async function addFoundTenants(context: TenantContext, tenants: readonly string[]): Promise<void> {
   await awaitReply(addTenants(context, tenants, Date.now() - FOUND_AGO_MS));
 }
 
-/** Adds jobs to the job list. Jobs add themselves, unless they've only ever run on Holdfast's first release. */
+/**
+ * Adds scanned jobs to the job list. Jobs normally add themselves, but a job that has only run on Holdfast's first
+ * release isn't listed yet.
+ */
 async function listJobs(context: TenantContext, jobs: readonly string[]): Promise<void> {
   const { list } = createJobOverview(context.db.store, context.service.namespaceOf(context));
   const parts = inParts(jobs, JOBS_PER_COMMAND);

@@ -19,7 +19,7 @@ import type { Scan } from "./scan.ts";
 
 /**
  * The state of a tenant's jobs. Reading a job costs three commands, so the result is cached for all instances. Between
- * full reads, only jobs that recorded a failure and infrequent jobs that are due are reread.
+ * full reads, a job is reread only if it recorded a failure, or if it runs infrequently and is due.
  */
 
 /** The stored format. Later versions may add fields. */
@@ -49,7 +49,7 @@ const MAX_JOBS = 10_000;
 const JOBS_PER_REQUEST = 1000;
 /** Database requests per batch of jobs, including the extra reads for running jobs. */
 const REQUESTS_PER_PART = 4;
-/** Read multiple runs, because skipped deliveries don't reveal the job's state. */
+/** How many runs to read per job. One isn't enough, because a skipped run doesn't reveal the job's state. */
 const RUNS = 12;
 const RARE_MS = 7_200_000;
 const TTL_MS = 86_400_000;
@@ -86,7 +86,8 @@ async function readAll(
   const readAt = Date.now();
   const { list } = createJobOverview(context.db.store, context.service.namespaceOf(context));
   const listed = await list.names(MAX_JOBS, timeLimits());
-  // A job is missing from the list if adding it failed or its name contains a lone surrogate.
+  // Also gather names from other sources, because the list can miss a job: adding it may have failed, or its name may
+  // contain a lone surrogate.
   const seen = (stored?.jobs ?? []).map(({ job }) => job);
   const failed = findNewFailures(stored?.failures ?? "", failures);
   const scanned = scan.exact?.get(context.tenant)?.jobs ?? [];
@@ -105,8 +106,8 @@ async function readAll(
     gone.push(...part.filter((name) => !there.has(name)));
   }
   const { service, tenant } = context;
-  // On a quorum, the scan covers only the nodes, so it can't find an idle tenant by its jobs. If adding the tenant
-  // fails, the next read retries.
+  // Keep a tenant that has jobs in the tenant list, even while it's idle. The scan normally does this, but on a quorum
+  // it covers only the nodes, which don't store jobs. If this write fails, the next read retries it.
   const keepsTenant = service.nodes && tenant !== undefined && jobs.length > 0;
   await Promise.all([
     list.remove(gone.slice(0, JOBS_PER_REQUEST), "0", timeLimits()),
@@ -135,7 +136,7 @@ function summarize(found: FoundJob): SeenJob {
   const latest = found.runs.find((run) => run.state !== "skipped") ?? found.runs[0];
   const isRare = nextAt !== null && nextAt.getTime() - (latest?.startedAt ?? 0) > RARE_MS;
   const overdueMs = allowedDelayMs(found) + 1000;
-  // A scheduled time that just passed may not be overdue yet.
+  // Find the next scheduled time as of `overdueMs` ago. That includes a time that just passed but isn't overdue yet.
   const dueAt = jobStatus({ ...found, now: found.now - overdueMs }).nextAt?.getTime();
   return {
     job,
@@ -152,7 +153,10 @@ function summarize(found: FoundJob): SeenJob {
   };
 }
 
-/** `jobStatus` treats a job as failed until it succeeds, regardless of its latest run's state. */
+/**
+ * Checks `error` instead of `state`, because `jobStatus` treats a job as failed until it succeeds, regardless of its
+ * latest run's state.
+ */
 export function hasFailed({ error }: SeenJob): boolean {
   return error !== null;
 }

@@ -12,16 +12,19 @@ import { inParts } from "../lists.ts";
 export const MAX_LOCKS = 50_000;
 /** Minimum interval between an instance's writes for the same lock name or tenant activity. */
 export const NOTE_EVERY_MS = 60_000;
-/** How long a name stays indexed after a write, since the lock may be reacquired without another write. */
+/**
+ * How long a name stays indexed after a write. Writes are throttled, so the lock may be reacquired during this time
+ * without another write.
+ */
 const KEEP_NOTED_MS = 2 * NOTE_EVERY_MS;
 const TTL_MS = 31 * 86_400_000;
 const NAMES_PER_COMMAND = 5000;
-/** Not a valid lock name. It prevents the set from becoming empty, which would remove its TTL. */
+/** A member that keeps the set from becoming empty, which would remove its TTL. It isn't a valid lock name. */
 const PLACEHOLDER = { member: "", score: Number.MAX_SAFE_INTEGER };
 
 /**
- * When this instance last wrote each entry, used only for throttling. If the database loses the entries, the scan still
- * finds the locks and tenants, immediately in the case of a flush.
+ * When this instance last wrote each lock name or tenant activity, used only to throttle writes. If the database loses
+ * what was written, the scan finds the locks and tenants again. After a database flush, it does so immediately.
  */
 const notedAt = /* @__PURE__ */ mapPerService<number>(10_000);
 
@@ -91,7 +94,7 @@ async function addNames(
   const setTtl = () => db.redis.pexpire(keys.locks, TTL_MS);
   const adding = inParts(members, NAMES_PER_COMMAND).map(async (part) => {
     const added = await db.redis.zadd(keys.locks, PLACEHOLDER, ...part);
-    // The placeholder was also added, so this command created the index.
+    // If more members were added than names, the placeholder was new, so this command created the index.
     if (!renews && Number(added) > part.length) await setTtl();
   });
   await Promise.all([...adding, renews && setTtl()]);

@@ -10,7 +10,7 @@ import { MAX_LOCKS, pruneIndex, readIndex } from "./lock-index.ts";
 import { advanceScan, SCAN_PACE, type Scan } from "./scan.ts";
 import type { SeenLock } from "./seen-lock.ts";
 
-/** All of a tenant's locks, because the longest queue may not be on the database's first page. */
+/** All of a tenant's locks. One page from the database isn't enough, because it may not include the longest queue. */
 export interface AllLocks {
   readonly locks: readonly SeenLock[];
   readonly readAt: number;
@@ -29,7 +29,10 @@ const NAMES_PER_REQUEST = 10_000;
 const NAMES_PER_MGET = 1000;
 /** Quorum nodes are read with a script, and scripts must finish quickly. */
 const NAMES_PER_SCRIPT = 50;
-/** Larger results are cached longer. Small ones aren't cached, so new locks appear immediately. */
+/**
+ * How long to cache a result, per lock in it. Results with up to `FEW_LOCKS` locks aren't cached, so new locks appear
+ * immediately.
+ */
 const FRESH_PER_LOCK_MS = 0.5;
 const FEW_LOCKS = 200;
 
@@ -58,7 +61,8 @@ export async function readLocks(context: TenantContext, scan: Scan, shown: Shown
   const isPrunable = index !== undefined && readCount === names.length;
   const [locks] = await Promise.all([
     addInspections(context, inUse, shown),
-    // Records remain for a minute after release. If pruning fails, the next reader can do it.
+    // Prune only names that have no record. A released lock keeps its record for a minute. If pruning fails, the next
+    // reader can do it.
     isPrunable && pruneIndex(context, index, new Set(known.map(({ name }) => name))).catch(() => {}),
   ]);
   const allRead = readCount === names.length && names.length < MAX_LOCKS;
@@ -85,7 +89,7 @@ async function readRecords(context: TenantContext, names: readonly string[]): Pr
       const lock = readRecord(namespace, keys[i] ?? "", text ?? "", serverNow);
       return lock ? [toLocalTime(lock, ahead)] : [];
     } catch {
-      return []; // The value only resembles a record. Don't let it hide the others.
+      return []; // This value isn't a valid lock record. Skip it, so the other locks are still returned.
     }
   });
 }

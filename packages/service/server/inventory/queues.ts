@@ -3,17 +3,21 @@ import type { SeenLock } from "./seen-lock.ts";
 
 /** How many of the longest queues to inspect. Each costs a few commands. */
 const MAX_LONGEST = 50;
-/** Other queues are inspected once their first waiter has waited this long, the minimum alert threshold. */
+/**
+ * A queue that isn't among the longest is inspected once its first waiter has waited this long, which is the minimum
+ * alert threshold.
+ */
 const OLD_MS = 60_000;
 const MAX_OLD = 500;
 
 /**
- * Counts dead waiters. A killed process stays queued until it reaches the front, and only inspecting the lock reveals
- * that it's dead.
+ * Updates the lock with its number of dead waiters and when its first live waiter joined. A killed process stays queued
+ * until it reaches the front, and only inspecting the lock reveals that it's dead.
  */
 export function withLiveWaiters(lock: SeenLock, { waiters, waiting, serverNow }: InspectReply): SeenLock {
   const alive = waiters.filter(({ gone }) => !gone);
-  // Uninspected waiters are assumed alive. They've waited no longer than the last inspected one.
+  // If all inspected waiters are dead, assume the rest of the queue is alive. Use the last inspected waiter's join
+  // time, because those behind it have waited no longer.
   const first = alive[0] ?? (waiting > waiters.length ? waiters.at(-1) : undefined);
   const waitingSince = first && first.since + Date.now() - serverNow;
   return { ...lock, waiting, waitingSince, joinedAt: first?.since, gone: waiters.length - alive.length };

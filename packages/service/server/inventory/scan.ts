@@ -7,8 +7,10 @@ import { type Found, sortKeys, storeFound } from "./found.ts";
 
 /**
  * Finds locks that SDKs acquire directly, which the service can't otherwise discover. All tenants and instances share
- * one scan: progress is stored in the database, and results go into each tenant's index. A pass takes one step per
- * 10,000 keys. To limit cost, the next pass can't start until one pace interval per step has elapsed.
+ * one scan: progress is stored in the database, and results go into each tenant's index.
+ *
+ * A pass over the database takes one step per 10,000 keys. To limit cost, passes start at least `steps * pace` apart,
+ * where `pace` is a value from `SCAN_PACE`.
  */
 
 /** Time budgeted per step. Each step is one billed command. */
@@ -16,7 +18,7 @@ export const SCAN_PACE = { viewer: 15_000, monitor: 120_000 } as const;
 type Pace = (typeof SCAN_PACE)[keyof typeof SCAN_PACE];
 
 const KEYS_PER_STEP = 10_000;
-/** How many steps a pass can run ahead of its pace. */
+/** How many steps a pass can run ahead of the schedule that `SCAN_PACE` sets. */
 const BURST_STEPS = 100;
 const MAX_MS = 3000;
 /** Extra requests needed to read locks and jobs, per additional quorum node. */
@@ -47,11 +49,14 @@ interface Progress {
 }
 
 export interface Scan {
-  /** All keys by tenant, if one step covers the database. Otherwise the indexes have the names. */
+  /**
+   * Lock and job names by tenant. Set only if one step covers the whole database; otherwise, read the names from the
+   * indexes.
+   */
   readonly exact?: Found;
   /** When the latest complete pass started. Locks that SDKs acquired directly since then may be missing. */
   readonly scannedAt: number | undefined;
-  /** False if no pass has completed, or the last one is much older than the pace allows. */
+  /** False if no pass has completed, or the last one is much older than `SCAN_PACE` would explain. */
   readonly complete: boolean;
   /** When the scan can take its next step. */
   readonly nextAt: number;
@@ -60,7 +65,7 @@ export interface Scan {
 /**
  * Runs the scan steps that are due.
  *
- * @param reserve - How many requests the caller needs afterward.
+ * @param reserve - How many database requests the caller needs afterward.
  */
 export async function advanceScan(context: TenantContext, pace: Pace, reserve: number): Promise<Scan> {
   const { service, db } = context;
@@ -68,13 +73,15 @@ export async function advanceScan(context: TenantContext, pace: Pace, reserve: n
   const stored = readStored<Progress>(await awaitReply(db.redis.get(key)));
   let progress: Progress = stored ?? {};
   const isDue = () => nextStepAt(progress, pace) <= Date.now();
-  // Without stored progress, skip the claim: the database may be small, in which case each caller scans for itself.
+  // Claim the next steps only if progress is stored. Without stored progress, the database may be small, and each
+  // caller scans a small database for itself.
   if (stored && !(isDue() && db.hasRequests(reserve + 1) && (await claimSteps(context, stored))))
     return describe(stored, pace);
   const keys: string[][] = [];
   const until = Date.now() + MAX_MS;
   const nodeCount = db.lockStores.length;
-  // The first steps don't reserve requests for the nodes, or a large quorum would never be scanned.
+  // Reserve requests for reading the extra quorum nodes, but only after taking as many steps as there are nodes.
+  // Reserving them from the start would keep a large quorum from ever being scanned.
   const leftForNodes = () => (keys.length < nodeCount ? 0 : (nodeCount - 1) * REQUESTS_PER_NODE);
   while (isDue() && Date.now() < until && db.hasRequests(reserve + leftForNodes())) {
     const step = await takeStep(context, progress);
@@ -96,14 +103,16 @@ export async function advanceScan(context: TenantContext, pace: Pace, reserve: n
     await awaitReply(db.redis.set(key, JSON.stringify(progress), { px: TTL_MS }));
     return describe(progress, pace);
   } catch {
-    // A full or read-only database still has the previous pass's names, and the caller shows their age.
+    // The database may be full or read-only. Fall back to the previous pass: its names are still stored, and the caller
+    // shows their age.
     return describe(stored ?? {}, pace);
   }
 }
 
 /**
- * Returns whether this request should run the next steps. The claim key includes the position, so it never needs
- * releasing. A database that rejects the claim couldn't store the results either.
+ * Tries to claim the next steps for this request, and returns whether it succeeded. Each scan position has its own
+ * claim key, so a claim never needs releasing. A database error counts as a failed claim, because that database
+ * couldn't store the results either.
  */
 async function claimSteps({ service, db }: TenantContext, { current, last }: Progress): Promise<boolean> {
   const { startedAt, steps } = current ?? last ?? {};

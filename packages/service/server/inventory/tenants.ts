@@ -4,7 +4,7 @@ import type { Scan } from "./scan.ts";
 
 /** Maximum tenants in metrics and alerts, since Prometheus can't handle unlimited series. */
 export const MAX_TENANTS = 1000;
-/** The scan rediscovers a tenant as long as it has locks or jobs. */
+/** Minimum time that an inactive tenant stays listed. The scan rediscovers it as long as it has locks or jobs. */
 const MIN_KNOWN_MS = 7 * 86_400_000;
 
 export interface Tenants {

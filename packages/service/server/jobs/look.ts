@@ -7,9 +7,11 @@ import type { Principal } from "../options/options.ts";
 type Look = CronCommands["look"];
 
 /**
- * Reads the records for one job or `once` key. This is the only way to reach a result with `locks:read`, so it's where
- * a customer's stored response is replaced with an outline. Details include the outline so the dashboard can show what
- * a retry gets without loading the response.
+ * Reads the records for one job or `once` key.
+ *
+ * A result can be a customer's stored response, and this is the only way to reach one with `locks:read`. So if the
+ * principal isn't allowed to read responses, it gets an outline of the response instead. A request for details also
+ * gets the outline, so the dashboard can show what a retry would receive without loading the response.
  */
 export async function lookAs(
   principal: Principal,
@@ -21,7 +23,7 @@ export async function lookAs(
   if (key === undefined || !getsOutline) return commands.look(ask, timeLimits());
 
   const found = await commands.look({ ...ask, results: true }, timeLimits());
-  // Applies in every state, because a record may still hold an earlier attempt's result.
+  // Replace the result whatever the record's state, because it may still hold an earlier attempt's result.
   const records = found.records.map((record) => {
     if (!record) return record;
     const outline = outlineOf(key, record.result);

@@ -13,7 +13,7 @@ import { noteInUse } from "../locks/usage.ts";
 import { unprocessable } from "../problem.ts";
 import { lookAs } from "./look.ts";
 
-/** A key can use a task if its prefixes allow the task's lock name (`cron:<job>…`, `once:<key>`). */
+/** An API key can use a task if its prefixes allow the task's lock name (`cron:<job>…`, `once:<key>`). */
 export const jobHandlers = {
   beginTask: async (c, { body }) => {
     checkName(c, taskLock(body.task));
@@ -24,7 +24,7 @@ export const jobHandlers = {
   },
   finishTask: async (c, { body }) => {
     checkName(c, taskLock(body.task));
-    // Metrics and alerts only cover known tenants.
+    // Mark the tenant as active, because metrics and alerts only cover known tenants.
     if ("job" in body.task && c.var.principal.tenant !== undefined) noteInUse(c, []);
     return c.json(
       await cronCommands(c).finish(body as Parameters<CronCommands["finish"]>[0], timeLimits()),
@@ -56,8 +56,8 @@ export const jobHandlers = {
     checkName(c, jobPrefix(job));
     const history = await cronCommands(c).history({ job, limit }, timeLimits());
     const runs = history.runs.slice(0, limit);
-    // Only report missed times since the oldest listed run. The runs between that one and the older ones fetched for
-    // the status weren't read.
+    // Only report missed times since the oldest listed run. `history` also has some older runs, fetched for the status,
+    // but the runs in between weren't read and would look missed.
     const listedSince = runs.at(-1)?.scheduledAt ?? runs.at(-1)?.startedAt ?? 0;
     const missed = missedTimes(history)
       .map(Number)
@@ -83,8 +83,8 @@ export const jobHandlers = {
     checkName(c, jobPrefix(job));
     const removed = (await cronCommands(c).removeJob?.({ job }, timeLimits())) ?? false;
     if (removed) audit(c, { action: "job-removed", target: jobPrefix(job) });
-    // Clear the cache, or alerts and metrics will show the job until their next full read. Failure only delays that
-    // update.
+    // Clear the job cache, or alerts and metrics will show the job until their next full read. Errors are ignored,
+    // because that full read drops the job anyway.
     const { db, keys } = tenantContext(c);
     await awaitReply(db.redis.del(keys.jobs)).catch(() => {});
     return c.json({ removed }, 200);

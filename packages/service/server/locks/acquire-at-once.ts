@@ -36,7 +36,7 @@ export async function acquireAtOnce(
   const stolenFrom = steals ? await readOtherHolders(c, name, attempt) : [];
 
   let tries = 0;
-  // A request that got no reply may still execute later, so cancel it after responding.
+  // A store command that got no reply may still execute later, so cancel the attempt after responding to the client.
   const cancelLater = () =>
     createCleanUp({ clock: systemClock, background: inBackground(c) }).add(
       Math.min(ttlMs, MAX_CANCEL_MS),
@@ -52,7 +52,8 @@ export async function acquireAtOnce(
     });
   // On a quorum, an inQueue client retries with the same attempt, so the attempt must stay alive.
   const keepsAttempt = ["granted", "queued"].includes(reply.status) || (reply.status === "held" && inQueue);
-  // Don't cancel leftover votes if the client knows the attempt ID, because it may retry with that ID.
+  // A failed quorum acquire can leave votes on some nodes. Cancel them unless the client knows the attempt ID, because
+  // then it may retry with that ID.
   const leftVotes = reply.status === "held" && reply.unsettled === true && !isNamed(c, body);
   if (!keepsAttempt && (tries > 1 || leftVotes)) void cancelLater();
 

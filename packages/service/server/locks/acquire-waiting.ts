@@ -28,7 +28,7 @@ export async function acquireWaiting(
   const { body, targets } = request;
   const { ttlMs, waitMs, metadata, lockDelayMs, claimMs } = body;
   const named = isNamed(c, body);
-  // A client that knows the attempt ID may retry after a disconnect, so keep waiting.
+  // Stop waiting when the client disconnects, unless it knows the attempt ID and so may retry.
   const client = named ? undefined : c.req.raw.signal;
   const leaving = new AbortController();
   let contended = false;
@@ -55,7 +55,7 @@ export async function acquireWaiting(
     signal: client ? AbortSignal.any([client, leaving.signal]) : leaving.signal,
     renew: false,
   });
-  // The runtime may end the request after a disconnect, but cleanup must finish.
+  // The runtime may end the request after a disconnect. Keep the acquire running so it can finish its cleanup.
   inBackground(c)(acquiring);
   try {
     const lease = (await unlessStopping(c, acquiring)) as HeldLease;

@@ -48,17 +48,20 @@ async function grant(c: ServiceContext, request: LockRequest, claim: Claim, wait
   const named = isNamed(c, body);
   const isNoted = c.var.principal.via === "jwt" || request.steals;
   const noted = isNoted ? noteCaller(c, claim.attempt, request) : undefined;
-  // `acquireAtOnce` returns undefined for locks in different slots, which the SDK then acquires sequentially.
+  // `acquireAtOnce` returns undefined for locks in different hash slots. `acquireWaiting` then acquires them one at a
+  // time.
   const atOnce = waits ? undefined : await acquireAtOnce(c, request, claim, noted);
   const granted = atOnce ?? (await acquireWaiting(c, request, claim, noted));
   if (granted instanceof Response) return granted;
-  // Record the user first, so watchers and servers verifying a save can look up the holder.
+  // Finish recording the caller before responding, so the holder can be looked up by watchers and by servers that
+  // verify a save.
   await noted;
 
   const { ttlMs } = body;
   const { rows, claim: owned, remainingMs, contendedMs: waitedMs, before = [] } = granted;
   if (remainingMs <= 0) throw ended(name, named);
-  // The database may have lost the caller record during a wait, and a retry may return an extended lease.
+  // Refresh the caller record in two cases. After a wait, the database may have lost it. After a retry that returns an
+  // extended lease, the record has to last longer.
   if ((!atOnce && waitedMs > 0) || remainingMs > ttlMs) await keepCaller(c, claim.attempt, remainingMs);
   if (before.length > 0) audit(c, { action: "lock-stolen", target: name });
 

@@ -9,9 +9,11 @@ import { type TenantContext, tenantContext } from "../instance/tenant.ts";
 import { isOwnAttempt } from "./claim.ts";
 import type { LockRequest } from "./lock-request.ts";
 
-// Tracks the caller behind each holder or waiter. Locks only store the attempt, and metadata is caller-controlled, so
-// each caller record has its own Redis key. Records cover all user attempts, and API key attempts that wait or steal.
-// Every request in the attempt writes or extends the record, in case the database lost it.
+// Tracks the caller behind each holder or waiter. A lock stores only the attempt, and its metadata can't be trusted
+// because the caller sets it. So the caller is recorded in a separate Redis key.
+//
+// Every attempt by a user gets a record. An attempt by an API key gets one only if it waits or steals. Every request in
+// the attempt writes or extends the record, in case the database lost it.
 
 export interface Caller {
   /** The key's label, or `<issuer's name>|<sub>`. */
@@ -32,7 +34,8 @@ export function noteCaller(c: ServiceContext, attempt: string, { body, steals }:
 }
 
 /**
- * Extends or recreates the caller record for a user's lease. A principal that adopts the lease doesn't become its user.
+ * Extends the caller record for a user's lease, or recreates it if it's missing. Only the user who made the attempt can
+ * recreate it, so a principal that adopts the lease isn't recorded as its user.
  */
 export function keepCaller(c: ServiceContext, attempt: string, remainingMs: number): Promise<void> {
   const { principal } = c.var;

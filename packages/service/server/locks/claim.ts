@@ -40,11 +40,15 @@ export async function heldClaim(
 ): Promise<Claim> {
   const { principal, service } = c.var;
   const attempt = attemptId ?? (service.nodes ? clientOwner(owner) : owner);
-  // The ID and owner token together grant access to the lease, even if another principal acquired it.
+  // Accept an already bound ID as is, even if another principal acquired the lease. The ID and owner token together
+  // grant access to it.
   return { attempt: BOUND.test(attempt) ? attempt : await boundAttempt(principal, attempt), owner };
 }
 
-/** Returns the ID for a call that has no lease. Retries with the same ID are idempotent. */
+/**
+ * Returns the attempt ID for an operation that has no lease, such as a force release. Retries with the same ID are
+ * idempotent.
+ */
 export async function callName(c: ServiceContext, attemptId: string | undefined): Promise<string> {
   return attemptId === undefined ? randomToken() : boundAttempt(c.get("principal"), attemptId);
 }
@@ -54,7 +58,10 @@ export function isNamed(c: ServiceContext, { attemptId }: Given): boolean {
   return attemptId !== undefined || c.req.header("idempotency-key") !== undefined;
 }
 
-/** The spec (draft-ietf-httpapi-idempotency-key-header) requires quotes, but many clients omit them. */
+/**
+ * Reads the `Idempotency-Key` header, with or without quotes. The spec (draft-ietf-httpapi-idempotency-key-header)
+ * requires them, but many clients omit them.
+ */
 function idempotencyKey(c: ServiceContext): string | undefined {
   const header = c.req.header("idempotency-key");
   if (header === undefined) return undefined;

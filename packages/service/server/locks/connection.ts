@@ -20,7 +20,10 @@ import { countNotice } from "../instance/notices.ts";
 import { tenantContext } from "../instance/tenant.ts";
 import { getOutage } from "./outage.ts";
 
-/** Stores are shared, but streams and timers are per request, because edge runtimes don't let requests share I/O. */
+/**
+ * Returns this request's lock store. Requests share stores but not streams or timers, because edge runtimes don't let
+ * requests share I/O.
+ */
 
 function getLockStore(c: ServiceContext): Store {
   return c.get("service").lockStore(inBackground(c));
@@ -68,7 +71,7 @@ export function createWaitingLocks(c: ServiceContext, owner: string, onEvent: Ev
     run: RunOptions,
     command: (run: RunOptions) => Promise<T>,
   ): Promise<T> {
-    // Background work, such as alert checks, only gets the request budget left over from the wait.
+    // Count this command against the request budget, so background work such as alert checks only uses what's left.
     tenantContext(c).db.reserve(1);
     const sentAt = performance.now();
     const reply = await command(withUsualLimit(run));

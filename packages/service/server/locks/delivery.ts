@@ -13,8 +13,10 @@ const YOUNG_MS = 1000;
 const NOTICED_MS = 40;
 
 /**
- * Sends a lease to a client that can't recover it by retrying. Some runtimes only detect a disconnect while sending, so
- * after a long wait the last byte is briefly delayed. The response is incomplete without that byte.
+ * Sends a lease to a client that can't recover it by retrying, and releases the lease if the client has disconnected.
+ *
+ * Some runtimes only detect a disconnect while sending. So after a long wait, this sends all but the last byte, pauses
+ * briefly, and checks again. The client can't use the response without that byte.
  */
 export function deliver(c: ServiceContext, lease: LeaseBody, release: () => Promise<unknown>): Response {
   const { signal } = c.req.raw;

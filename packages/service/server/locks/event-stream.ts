@@ -4,7 +4,7 @@ import { endOnDisconnect } from "../disconnect.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { pause } from "../timing.ts";
 
-/** Proxies close idle streams. */
+/** Interval between keep-alives, because proxies close idle streams. */
 const ALIVE_EVERY_MS = 15_000;
 /** Maximum events buffered for a client that isn't reading. */
 const MAX_UNSENT = 2000;

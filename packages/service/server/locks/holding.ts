@@ -72,7 +72,8 @@ async function releaseLeases(
 ): Promise<Response> {
   const { expiresAt = Number.POSITIVE_INFINITY, waitedMs } = body;
   const hasExpired = () => expiresAt <= Date.now();
-  // Check before releasing. The store can't tell an expired lease from one that an earlier try of this call released.
+  // Check for expiration here, before releasing. To the store, an expired lease looks the same as one that an earlier
+  // try of this call already released.
   const wasExpired = hasExpired();
   const claim = await heldClaim(c, body);
   const rows = leases.map(({ name, fence = 0 }) => ({ name, fence }));
@@ -90,7 +91,10 @@ async function releaseLeases(
   return c.json({ outcome } satisfies ReleaseAnswer, 200);
 }
 
-/** The event for a lease granted through a wake-up, which the service only learns about now. */
+/**
+ * Builds the `acquired` event for a lease granted through a wake-up. The service only learns of such a grant when the
+ * holder later uses the lease.
+ */
 function grantedByWakeUp(name: string, { attempt }: Claim, fence: number, waitedMs: number): Recorded {
   return { type: "acquired", name, attempt, fence, waitedMs };
 }
@@ -154,8 +158,9 @@ export const extendAll: Handler<"extendAll"> = async (c, { body: { leases } }) =
 const MAX_FENCE_AHEAD_MS = 60_000;
 
 /**
- * Rejects a `minFence` too far in the future. Hold times are measured from the fencing token, so a future token would
- * hide long holds by later holders. The error isn't a 422, which would make clients retry without `minFence`.
+ * Rejects a `minFence` too far in the future. A fencing token doubles as the start time of a hold, so tokens from the
+ * future would make later holders' long holds look short. The error isn't a 422, because that would make clients retry
+ * without `minFence`.
  */
 async function checkMinFence(
   c: ServiceContext,

@@ -47,7 +47,10 @@ function listIssuers({ service, tenant }: TenantContext): CheckedIssuer[] {
   );
 }
 
-/** Reads the caller records. Skips holders if there are no JWT issuers, since the history then identifies them. */
+/**
+ * Reads the caller records of waiters and holders. Without JWT issuers, it skips the holders, because the history
+ * already identifies them.
+ */
 function findCallers(context: TenantContext, locks: readonly Inspection[]): Promise<Map<string, Caller>> {
   const hasUsers = context.service.options.jwt.length > 0;
   const people = locks.flatMap(({ holders, waiters }) => [...(hasUsers ? holders : []), ...waiters]);
@@ -55,7 +58,7 @@ function findCallers(context: TenantContext, locks: readonly Inspection[]): Prom
     context,
     people.map(({ hash }) => hash),
   );
-  // Quorum locks can still be inspected while the service's own database is down.
+  // On a quorum, ignore a failed read, so locks can still be inspected while the service's own database is down.
   return context.service.nodes ? reading.catch(() => new Map()) : reading;
 }
 

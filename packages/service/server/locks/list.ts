@@ -21,8 +21,10 @@ const MAX_GROWTH = 8;
 const NAMES_PER_SCRIPT = 20;
 
 /**
- * `GET /v1/locks`. Omits locks that the principal can't access. Unsorted requests run their own scan, because they
- * come from the client's `list()`, which can't report that locks may be missing.
+ * `GET /v1/locks`. Omits locks that the principal can't access.
+ *
+ * Sorted requests use the shared scan, which may miss locks. Unsorted requests run their own scan, because they come
+ * from the client's `list()`, which has no way to report that locks may be missing.
  */
 export const list: Handler<"list"> = async (c, { query }) => {
   const { prefix = "", cursor = "0", limit, details } = query;
@@ -39,7 +41,8 @@ export const list: Handler<"list"> = async (c, { query }) => {
   const { service, principal } = c.var;
   const allowed = narrowest([...principal.prefixes, ...(principal.names ?? [])], prefix);
   if (allowed === undefined) return c.json({ locks: [], asOf: Date.now() } satisfies LockPageBody, 200);
-  // Only multi-node cursors contain a dot. They must not reach a single database.
+  // Reject cursors from a different kind of listing: one sorted by name, or a multi-node one when there's only a single
+  // database. Only multi-node cursors contain a dot.
   if (isAfterName(cursor) || (cursor.includes(".") && !service.nodes)) throw wrongCursor();
   const page = await scanPage(context, allowed, cursor, limit);
   const names = page.names.filter((name) => mayName(principal, name));
@@ -101,7 +104,8 @@ function toRow({ serverNow, holder, ...lock }: ListedLock): LockRow {
 /** Derives the rows from the inspections so both reflect the same moment. */
 async function readInspections(context: TenantContext, names: readonly string[]) {
   const { commands } = storeConnection(batchedLockStore(context), context.service.namespaceOf(context), {});
-  // One script per lock leaves enough time to find all departed waiters. The scripts share one request.
+  // Run a separate script for each lock, so each has enough time to find all of its departed waiters. The scripts are
+  // still sent in one request.
   const reading = names.map(async (name) => {
     const reply = await commands.inspect(name, SHOWN, timeLimits()).catch(ignoreUnreadable);
     return reply && reply.kind !== "unused" ? [inspection(name, reply, Date.now())] : [];

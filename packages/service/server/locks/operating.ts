@@ -11,7 +11,7 @@ import { tenantContext } from "../instance/tenant.ts";
 import { callName } from "./claim.ts";
 import { connect, readHolders } from "./connection.ts";
 
-/** With this many holders or more, a single anonymous event covers all of them. */
+/** Force-releasing this many holders or more records one event that names none of them, instead of one each. */
 const MAX_NAMED = 100;
 
 export const breakLock: Handler<"break"> = async (
@@ -23,15 +23,15 @@ export const breakLock: Handler<"break"> = async (
     (holder === undefined || one.hash === holder) && (fence === undefined || one.fence === fence);
   const isOne = holder !== undefined || fence !== undefined;
   const before = await readHolders(c, name);
-  // The store atomically checks that this holder still has the lock. Prefer its hash, which is just as precise, because
-  // quorum nodes may have recorded different fencing tokens.
+  // The store atomically checks that this holder still has the lock. Identify the holder by hash if possible, because
+  // quorum nodes may have recorded different fencing tokens for it. The hash is just as precise.
   const only = isOne ? (before.find(isMeant)?.hash ?? fence?.toString() ?? holder) : undefined;
   const broken = await connect(c).commands.forceRelease(name, attempt, timeLimits(), only);
   const after = await readHolders(c, name).catch(() => []);
   if (!broken)
     return c.json<BreakAnswer>({ broken, changed: fence === undefined ? undefined : after.length > 0 });
 
-  // A retry succeeds without revoking any more leases.
+  // Count only holders that are actually gone, because a retried request succeeds without revoking any more leases.
   const ended = before.filter((one) => isMeant(one) && after.every(({ hash }) => hash !== one.hash));
   const isNamed = before.length < MAX_NAMED || isOne;
   record(c, isNamed ? await brokenLeases(c, name, ended, reason) : { type: "broken", name, reason });

@@ -28,7 +28,7 @@ export async function noteRenewals(c: ServiceContext, leases: readonly Extended[
 }
 
 /**
- * Recording usage makes alerts reread everything, so routine renewals record it only often enough to keep the tenant
- * active.
+ * How often routine renewals record usage, which is just often enough to keep the tenant active. Each time usage is
+ * recorded, alerts reread everything.
  */
 const ROUTINE_NOTE_EVERY_MS = 3_600_000;

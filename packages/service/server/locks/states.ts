@@ -17,7 +17,8 @@ import { isBound } from "./claim.ts";
 /** A lock's state lists up to this many holders and this many waiters. */
 const SHOWN = 20;
 /**
- * How often details are reread regardless, since the record misses some changes, such as one waiter replacing another.
+ * How often details are reread even if the lock's record hasn't changed. The record doesn't reflect some changes, such
+ * as one waiter replacing another.
  */
 const REREAD_MS = 600_000;
 
@@ -75,8 +76,8 @@ async function findDetails(context: TenantContext, locks: readonly SeenLock[], c
 }
 
 /**
- * Whether a holder may be a user whose caller record is missing. The next renewal rewrites that record without changing
- * the lock's version.
+ * Whether a holder may be a user whose caller record is missing. If so, the caller records must be read again, because
+ * the next renewal restores the missing one without changing the lock's version.
  */
 function mayGetUser(
   { service }: TenantContext,

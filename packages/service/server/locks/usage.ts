@@ -3,10 +3,13 @@ import type { ServiceContext } from "../instance/context.ts";
 import { tenantContext } from "../instance/tenant.ts";
 import { noteUsage } from "../inventory/lock-index.ts";
 
-/** With history disabled, short leases are only recorded if extended, which saves a request. */
+/** With history disabled, a lease up to this long is recorded only if it's extended, which saves a database request. */
 const SHORT_LEASE_MS = 30_000;
 
-/** Records an acquisition for lists and alerts. Does nothing if history is enabled, since its event records the use. */
+/**
+ * Records an acquisition for lists and alerts. Does nothing if history is enabled, because the `acquired` event already
+ * marks the lock as in use.
+ */
 export function noteGrant(c: ServiceContext, names: readonly string[], ttlMs: number): void {
   if (!c.var.service.options.hasHistory && ttlMs > SHORT_LEASE_MS) noteInUse(c, names);
 }

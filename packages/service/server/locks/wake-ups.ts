@@ -7,7 +7,8 @@ import { createEventStream } from "./event-stream.ts";
 
 /** `POST /v1/wake-ups`. Forwards a store channel's messages until either connection closes. */
 export const wakeUps: Handler<"wakeUps"> = async (c, { body: { channel } }) => {
-  // A waiter's channel name is secret. A latch's channel contains the latch name, so it needs a permission check.
+  // Only a latch's channel needs a permission check, because anyone who knows the latch name can build it. A waiter's
+  // channel name is secret.
   const latch = latchNameOf(channel);
   if (latch !== undefined) checkName(c, latch);
   const { subscribe } = connect(c);

@@ -19,7 +19,7 @@ export const READ_EVERY_MS = 15_000;
 const PACE_MS = 200;
 /** Streams end after this long so revoked keys lose access. Clients then reconnect. */
 export const LIFETIME_MS = 600_000;
-/** How many of a free Worker's 50 requests must remain for another read. */
+/** A free Worker can make 50 outgoing requests. Another read starts only if this many remain. */
 const REQUESTS_PER_READ = 10;
 
 /** `POST /v1/watch/once` */
@@ -74,7 +74,10 @@ class Watcher {
     this.#stream = stream;
   }
 
-  /** If history is disabled or the database rejects the subscription, only polling detects changes. */
+  /**
+   * Subscribes to announcements of lock changes. If history is disabled or the database rejects the subscription, only
+   * polling detects changes.
+   */
   async listen(): Promise<void> {
     const { service, keys } = tenantContext(this.#c);
     if (!service.options.hasHistory) return;

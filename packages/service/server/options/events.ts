@@ -71,7 +71,7 @@ export interface TroubleEvent extends Partial<Omit<RequestInfo, "at">>, Failed {
   readonly code?: ProblemCode | undefined;
 }
 
-/** These failures emit a second event with the reason, and only that one is logged. */
+/** Whether the request also emits a `refused` or `trouble` event with the reason. Only that event is logged. */
 const isExplained = ({ status, code }: { status: number; code?: string | undefined }) =>
   code !== undefined && (status >= 500 || ["unauthorized", "forbidden", "rate-limited"].includes(code));
 

@@ -87,7 +87,8 @@ function isSafeUrl(text: string): boolean {
 }
 
 /**
- * Returns the hostname, or else `text` sanitized so it can't contain the `|` that separates issuer name and user ID.
+ * Returns the hostname if `text` is a URL. Otherwise, returns `text` sanitized so it can't contain `|`, which separates
+ * the issuer name from the user ID.
  */
 function parseHost(text: string): string {
   return parseUrl(text)?.hostname || text.replaceAll(/[^\w.-]/g, "_").slice(0, 64);
