@@ -23,7 +23,7 @@ export interface Hold extends Claim {
   readonly run: OnceRun;
   /** Whether the wrapper has responded, in which case outer code may have resumed. */
   readonly isAnswered: () => boolean;
-  /** Whether the request has had another run that doesn't enclose this one. */
+  /** Whether a separately wrapped handler, one that doesn't enclose this one, has also run for this request. */
   readonly hasSibling: boolean;
   /** The `remember` functions of inner wrappers that deferred to this one. */
   readonly joined: Remember[];

@@ -10,7 +10,8 @@ import { INTERRUPTED, type Kept, type StoredResponse, withheld } from "./stored-
 // interrupted. Only this process could release the key, and it does so only in `settle`.
 
 export function commit(hold: Hold): void {
-  // A request exposes its latest wrapper's run, even to code that continues after that wrapper responds.
+  // `hold` may belong to an inner wrapper that has already responded, because a request keeps exposing its latest
+  // wrapper's run. In that case, the call came from outer code, so commit the nearest outer run that hasn't ended.
   const running = withOuter(hold.outer).find(({ ending }) => !ending);
   if (running && (hold.ending || hold.isAnswered())) commit(running);
   else checkCommit(hold);
@@ -18,14 +19,14 @@ export function commit(hold: Hold): void {
 }
 
 function checkCommit(hold: Hold): void {
-  // On a retry, the sibling wrapper may replay its response, and this one would then look for its key under a different
-  // name.
+  // The key can't be protected if another wrapped handler ran for this request. On a retry, that handler's wrapper may
+  // replay its response, and this wrapper would then look for its key under a different name.
   if (hold.hasSibling)
     throw invalid(
       "commit() can't protect a request that goes to multiple handlers, each with its own wrapper. Wrap the " +
         "handler that calls them, and call commit() there.",
     );
-  // After a crash, the retry reaches this wrapper before any that joined it.
+  // Ignore `hold.joined` here. After a crash, the retry reaches this wrapper before any inner wrapper that joined it.
   if (repeatsAfterCutOff(strictestOf(hold.remembers)))
     throw invalid(
       'commit() prevents reruns, but your "remember" option returns false for a 500, which allows a rerun after a ' +
@@ -58,12 +59,15 @@ export function settle(hold: Hold, verdict: StoredOutcome, fingerprint: string):
 
 function keptOf({ isCommitted, isSuperseded, run }: Hold, verdict: StoredOutcome): StoredOutcome {
   if (!isCommitted) return isSuperseded ? undefined : verdict;
-  // Only `join` commits a run that follows a crash, and it does so to report the crash.
+  // An interrupted run is committed only by `join`, to report the crash.
   if (!verdict || run.interrupted) return INTERRUPTED;
   return isSuperseded ? withheld(verdict) : verdict;
 }
 
-/** All versions allow a corrected request only if the stored response has a fingerprint. */
+/**
+ * Adds the fingerprint to the response, unless a corrected request must not reuse the key. Omitting it prevents that,
+ * because every version allows a corrected request only if the stored response has a fingerprint.
+ */
 function toStored(
   { mayHaveWorked, ...response }: Kept,
   { isCommitted }: Hold,

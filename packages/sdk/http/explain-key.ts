@@ -6,8 +6,9 @@ import { mayBeRequestKey, type Outline, outlineOf } from "./outline.ts";
 import { Problem } from "./problem.ts";
 import { replay, type StoredResponse, TOO_LARGE } from "./stored-response.ts";
 
-// Describes a key for the CLI and dashboard. `once` treats a request as successful as soon as anything is stored, even
-// an interruption marker. This module therefore also calls `replay` to see what a retry would get.
+// Describes a key for the CLI and dashboard. The key's `once` state isn't enough, because `once` reports success as
+// soon as anything is stored, even an interruption marker. So this module also calls `replay` to see what a retry would
+// get.
 
 export interface ExplainedKey extends KeyReport {
   /** What the next call gets, in complete sentences. */
@@ -25,7 +26,9 @@ export interface ReadableResult {
   readonly body?: string;
 }
 
-/** After a crash, nothing is stored until the first retry, whose options are unknown here. */
+/**
+ * This is hedged because the outcome depends on the first retry's options. After a crash, nothing is stored until then.
+ */
 const CUT_OFF =
   'The request was interrupted, so its effects are unknown. A retry gets status 409 unless the "remember" option allows a rerun.';
 
@@ -38,7 +41,8 @@ export async function explainKey(
   let record: TaskRecord | null | undefined;
   const look: CronCommands["look"] = async (ask, options) => {
     let found = await commands.look(ask, options);
-    // The lock service sends an outline automatically. A database or legacy service only has the full response.
+    // The lock service includes an outline of the response even if results weren't requested. A database or legacy
+    // service doesn't, so request the full response.
     if (!ask.results && lacksResponse(key, found.records[0]))
       found = await commands.look({ ...ask, results: true }, options);
     [record] = found.records;

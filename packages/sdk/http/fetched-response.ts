@@ -4,7 +4,7 @@ import { isResponse } from "../runs/results/response-rule.ts";
 
 /**
  * If `fetch` decompressed a response, returns a copy without the headers that no longer apply. Anything else is
- * returned as is. That matters on Deno, which corrects those headers itself, but only for the original response.
+ * returned as is, because Deno corrects those headers itself on the original response, but wouldn't on a copy.
  */
 export async function correctEncoding(response: Response, stop: AbortSignal): Promise<Response> {
   if (!isResponse(response) || !mayBeDecoded(response)) return response;

@@ -35,8 +35,8 @@ export interface Exchange<Args> extends Handler {
 }
 
 /**
- * `unguarded` means the request doesn't need a key or is already running under it, so the adapter calls its handler
- * normally.
+ * Runs a request under its key. Resolves to `unguarded` if the request doesn't need a key or is already running under
+ * that key. The adapter then calls its handler normally.
  *
  * @throws Problem to send to the client.
  */
@@ -60,18 +60,20 @@ export function createGuard<Args extends readonly unknown[]>(
 
   async function hasBody({ request, readBody }: Exchange<Args>): Promise<boolean> {
     if (declaresBody(request)) return true;
-    // HTTP/2 doesn't require a header to announce a body, and some servers give preflight requests an empty body.
+    // Read the body to be sure. In HTTP/2, a body can arrive without a header that announces it. `request.body` isn't
+    // enough either, because some servers give preflight requests an empty body.
     return Boolean(request.body) && (await readBody(bodyLimits)).bytes.length > 0;
   }
 
   async function findKey(exchange: Exchange<Args>): Promise<string | undefined> {
     const { request, args, argsWithCopy } = exchange;
-    // Regardless of method, a body must never bypass a `key` function that verifies signatures.
+    // Safe methods normally need no key. But a `key` function may verify signatures, so it must see every request that
+    // has a body.
     if (SAFE_METHODS.includes(request.method) && !(options.key && (await hasBody(exchange))))
       return undefined;
     if (options.key) {
       const key = checkOwnKey(await options.key(...((await argsWithCopy?.(bodyLimits.unread)) ?? args)));
-      // Applies to every method, because the function may have rejected a signature.
+      // Unlike a missing header, this is an error for every method, because `key` may have rejected a signature.
       if (key === undefined && required)
         throw new Problem("key-missing", "The request's idempotency key is missing or was rejected.");
       return key;
@@ -86,11 +88,15 @@ export function createGuard<Args extends readonly unknown[]>(
   function findOuter({ request, enclosing }: Exchange<Args>): Hold | undefined {
     if (enclosing) return holdOf(enclosing);
     const hold = holdOf(idempotentRun(request));
-    // A reused request object still has its first run, which doesn't enclose the second.
+    // If this wrapper already ran for this request object, the object is being reused. The earlier run is still
+    // attached, but doesn't enclose this one.
     return withOuter(hold).some(({ wrapper }) => wrapper === guard) ? undefined : hold;
   }
 
-  /** Without a key or Authorization header, a wrapper inherits the outer wrapper's key or caller. */
+  /**
+   * Finds the request's key and caller. A nested wrapper inherits the outer key unless its own `key` function returns
+   * one. It inherits the outer caller if there's no `scope` and no Authorization header.
+   */
   async function identify(exchange: Exchange<Args>, outer: Hold | undefined) {
     const { request, args } = exchange;
     const key = outer && !options.key ? outer.key : ((await findKey(exchange)) ?? outer?.key);
@@ -106,7 +112,7 @@ export function createGuard<Args extends readonly unknown[]>(
     const { request, args, platform } = exchange;
     const outer = findOuter(exchange);
     const found = await identify(exchange, outer).catch((error: unknown) => {
-      // This rejection must not be replayed to other callers either.
+      // Stop the outer wrapper from storing this rejection, or it could be replayed to other callers.
       supersede(outer);
       throw error;
     });
@@ -144,7 +150,8 @@ function onceClients<Args extends readonly unknown[]>(
   return (args) => {
     const client = once(...args);
     if (typeof client === "function") return client;
-    // Passing `{ once }` made us call `once` itself with a request. Its unhandled rejection would crash the process.
+    // The user passed `{ once }` instead of `{ once: () => once }`, so `client` is a promise from calling `once`
+    // itself. Catch its rejection, which would otherwise crash the process.
     Promise.resolve(client).catch(() => {});
     throw mistake();
   };

@@ -78,7 +78,7 @@ export async function handleOnce(
   async function runHandler(run: OnceRun): Promise<StoredResponse> {
     waiting.stop();
     if (run.interrupted && !repeatsAfterCutOff(strictestOf(claim.remembers))) return INTERRUPTED;
-    // The client will retry.
+    // An upstream timeout already responded, so release the key for the client's retry.
     if (isAnswered()) throw new NothingDone("a response was sent before the handler started.");
     const hold: Hold = {
       ...claim,
@@ -102,7 +102,7 @@ export async function handleOnce(
   }
 
   const outcome = callOnce(once, identity, runHandler, settings, waiting.signal).finally(waiting.stop);
-  // The handler may outlive the response, and retries need what it stores.
+  // Keep the process alive until the result is stored for retries, because the handler may outlive the response.
   background(outcome, { endsWithCall: true });
 
   let first: Work | OnceOutcome<StoredResponse>;
@@ -165,7 +165,7 @@ async function callOnce(
   if (first) return first;
   const recalled = await recallOrFree(once, name, fingerprints.canonical, storing);
   if (recalled) return { outcome: "remembered", result: recalled };
-  // This request or a duplicate may have released the key.
+  // Try again, because `recallOrFree` may have released the key, either here or for a duplicate request.
   const second = await callUnlessReused();
   if (second) return second;
   throw keyReused(settings);

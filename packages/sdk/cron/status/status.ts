@@ -51,7 +51,10 @@ export function jobStatus(history: JobHistory & { readonly job: string }): JobSt
   };
 }
 
-/** Returns the state for `dueAt` or later, because the latest run may be a rerun of an earlier scheduled time. */
+/**
+ * Returns the state of the latest run scheduled for `dueAt` or later, or `missed` if there's none. The job's latest run
+ * isn't enough, because it may be a rerun of an earlier scheduled time.
+ */
 function stateOfDueTime({ runs, now }: JobHistory, dueAt: number): JobStatus["state"] {
   const run = runs.find((one) => hasStarted(one) && runTime(one) >= dueAt && isCredible(one, now));
   return run ? readState(run, now) : "missed";
@@ -68,8 +71,8 @@ function readState({ state, startedAt }: RunRecord, now: number): JobStatus["sta
 }
 
 /**
- * Infers the state from the last success and failure. The runs may have expired. Legacy builds also let skipped
- * deliveries push the latest run out of the history.
+ * Infers the state from the last success and failure when the history has no started run. That happens if the runs
+ * expired, or if a legacy build let skipped deliveries push them out of the history.
  */
 function stateWithoutRuns({ runs, schedule, lastSucceededAt, lastFailedAt }: JobHistory): JobStatus["state"] {
   // The job stopped so long ago that it's no longer listed.
@@ -91,7 +94,8 @@ function findUnmetTime(history: JobHistory, times: Schedule, dueAt: number | und
 /** Returns the time through which successful runs cover the schedule, if any. */
 function findMetUntil({ runs, lastSucceededAt, succeededUntil, now }: JobHistory): number | undefined {
   if (lastSucceededAt === null) return undefined;
-  // Legacy: builds up to 9f9c896a record when a run succeeded, but not its scheduled time. Their history has both.
+  // Legacy: builds up to 9f9c896a record when a run succeeded, but not its scheduled time (`succeededUntil`). Their
+  // history entries have the scheduled time, so rely on those as far back as they go.
   const recorded = succeededUntil ?? Math.min(lastSucceededAt, runs.at(-1)?.startedAt ?? lastSucceededAt);
   const listed = runs.filter((run) => showsSuccess(run) && isCredible(run, now));
   return Math.max(recorded, ...listed.map(runTime));
@@ -102,11 +106,11 @@ function findError({ runs, lastSucceededAt, lastFailedAt, lastError, now }: JobH
   const succeededAt = lastSucceededAt ?? 0;
   const isRecorded = (lastFailedAt ?? 0) > succeededAt;
   if (isRecorded && lastError) return lastError;
-  // The record omits a crash until the next run starts under the job's lock. It also omits all failures from legacy
-  // b1fa972.
+  // Also search the history, because `lastError` can miss failures. A crash isn't recorded there until the next run
+  // starts under the job's lock, and legacy b1fa972 recorded no failures there.
   const ended = runs.filter((run) => hasStarted(run) && readState(run, now) !== "running");
   const failures = ended.filter((run, i) => {
-    // The time of a crash is unknown, so only a success from a run that started later is certain to follow it.
+    // The time of a crash is unknown, so the crash counts as resolved only if a run that started later succeeded.
     const hasLaterSuccess = ended.slice(0, i).some(({ state }) => state === "succeeded");
     const at = run.state !== "failed" && hasLaterSuccess ? run.startedAt : (run.endedAt ?? now);
     // History order breaks ties within a millisecond.

@@ -60,7 +60,7 @@ export function idempotent<Handler extends NodeHandler>(
         return result === undefined ? given : result;
       },
     });
-    // Fastify only sends an empty response to a connected client, but a retry needs it too.
+    // If the client disconnected, Fastify skips sending an empty response. Send it here so it's stored for a retry.
     const isLeftOut = !reply.sent && !reply.raw.headersSent && request.raw.socket?.destroyed;
     if (payload === undefined && isLeftOut && idempotentRun(request)) reply.send();
     return payload;
@@ -68,7 +68,9 @@ export function idempotent<Handler extends NodeHandler>(
   return wrapped as Handler;
 }
 
-/** Without `handlerTimeout`, Fastify creates the signal on first access, so leave that to the handler. */
+/**
+ * Reads `request.signal` only if `handlerTimeout` is set. Otherwise, reading it would make Fastify create the signal.
+ */
 function hasTimedOut(request: Request): boolean {
   return (
     Boolean(request.routeOptions?.handlerTimeout) &&

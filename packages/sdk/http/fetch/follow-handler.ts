@@ -59,7 +59,10 @@ function copyUnlessStream(response: Response): Response {
   return new Response(cloneOf(response).body, { status: response.status, headers });
 }
 
-/** Remix and React Router actions can return data, which becomes JSON. The work is done, so it must not rerun. */
+/**
+ * Converts the handler's return value to a response. Remix and React Router actions can return plain data, which is
+ * stored as JSON so that the finished work doesn't run again.
+ */
 function responseForReturned(returned: unknown): Response | undefined {
   if (returned === undefined || isResponse(returned)) return returned;
   return responseForData(returned) ?? Response.json(returned);

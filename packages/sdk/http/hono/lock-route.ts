@@ -150,7 +150,8 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
     throw refusalBeforeHandler(problemFor(error, "held"));
   }
   const { answeredEarly, ended, returned } = handling;
-  // If completion can't be observed, the lock is held for `maxHoldMs`.
+  // Releases the lock when the work ends, for a response that isn't sent under the lock. If the end can't be observed,
+  // the lock is held for `maxHoldMs`.
   async function releaseAfterUnsent(): Promise<void> {
     const { mayStillRun, isResponseHidden, ownResponse } = await ended;
     if (mayStillRun || isResponseHidden) return;
@@ -158,22 +159,27 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
     await sleep(systemClock, 0);
     if ((await discardBody(ownResponse, actualLossSignal(lease))) === "ended") await release();
   }
-  /** A middleware may have replaced a response whose body is still being written. */
+  /**
+   * Releases the lock after the response is sent. This also waits for the handler's own body, which may still be being
+   * written if middleware replaced the response.
+   */
   async function releaseAfterSent(): Promise<void> {
     const { ownResponse } = await ended;
-    // If middleware took the handler's body, it forwarded it in the body that was sent.
+    // Release on `unknown` too. Middleware that took the handler's body forwarded it in the response that was sent.
     if ((await discardBody(ownResponse, actualLossSignal(lease))) !== "cancelled") await release();
   }
   const end = await withTimeout(timeoutMs, Promise.race([answeredEarly, ended])).catch((error: unknown) => {
     void releaseAfterUnsent();
     throw asRefusal(error);
   });
-  // The client has its response. An upstream `idempotency` makes its copy only after this middleware returns.
+  // The client already has a response. Don't await the release, because an upstream `idempotency` can copy the
+  // handler's response only after this middleware returns.
   if (!end || end.isOvertaken) {
     void releaseAfterUnsent();
     return returned;
   }
-  // If an upstream timeout returns after the handler, Hono sends the handler's response immediately.
+  // The response can't be sent under the lock in these cases. `c.res` may already be taken because Hono sends the
+  // handler's response immediately if an upstream timeout returns after the handler.
   if (end.hasRejected || end.mayStillRun || isTaken(c.res)) {
     await briefly(releaseAfterUnsent());
     return returned;

@@ -30,7 +30,8 @@ function watchResponses(c: Context): Set<Listener> {
       let response = given;
       if (response) for (const listener of [...all].reverse()) response = listener(response) ?? response;
       Reflect.set(prototype, "res", response, c);
-      // @hono/node-server builds responses lazily on first read, which throws if the response was already sent.
+      // Read the body now to make @hono/node-server build the response. It does that lazily on the first read, and
+      // would throw if the response had been sent by then.
       if (response) void c.res.body;
     },
     configurable: true,
@@ -40,8 +41,8 @@ function watchResponses(c: Context): Set<Listener> {
 }
 
 /**
- * Detects each part of an `every()` step, which resets `routeIndex` to the step's index. Replaces the previous
- * listener.
+ * Calls `listener` when each part of an `every()` step starts. This works because `every()` resets `routeIndex` to the
+ * step's index for each part. Replaces the previous listener.
  */
 export function onPartOfStep({ req }: Context, listener: () => void): void {
   const ofStep = req.routeIndex;
@@ -53,11 +54,15 @@ export function onPartOfStep({ req }: Context, listener: () => void): void {
   Object.defineProperty(req, "routeIndex", { get: () => current, set, configurable: true });
 }
 
-/** Copies a late error's response. Hono assigns it to `c.res`, so it may still be sent instead of the timeout's. */
+/**
+ * Copies the response for an error thrown after a timeout. The original can't be used, because Hono assigns it to
+ * `c.res` and may still send it instead of the timeout's response.
+ */
 export function copyErrorResponse(response: Response): Response {
   if (isTaken(response)) return response;
   const copy = response.clone();
-  // Canceling a cloned body blocks until the other branch is read, and the copy might never be read.
+  // Drain a clone of the copy, because the copy itself might never be read. Canceling one branch of a cloned body
+  // blocks until the other branch is read.
   copy
     .clone()
     .arrayBuffer()

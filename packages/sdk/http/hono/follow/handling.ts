@@ -48,15 +48,18 @@ export interface HandlingEnd {
 export function startHandling(c: Context, next: Next): Handling {
   const ended = withResolvers<HandlingEnd>();
   const answeredEarly = withResolvers();
-  /** Any other error in `c.error` came from upstream middleware that replaced the response. */
+  /**
+   * Errors that were already set or came from downstream. If `c.error` is anything else, it came from upstream
+   * middleware that replaced the response.
+   */
   const errorsBehind = new Set<unknown>([undefined, c.error]);
   /** Counts running steps and pending `next` calls. */
   let openCalls = 0;
   let isAnsweredEarly = false;
   let hasRejected = false;
 
-  // Until a later step starts, only code combined with this middleware runs. If no step follows, that code is the
-  // handler.
+  // The innermost step starts out as the current one, which includes any code combined with this middleware, as by
+  // `every()`. If no step follows, that combined code is the handler.
   let innermost = observeLaterSteps(c, { open, isAnsweredEarly: () => isAnsweredEarly });
   const first = innermost;
 
@@ -65,7 +68,7 @@ export function startHandling(c: Context, next: Next): Handling {
     openCalls++;
     return () => {
       if (run?.thrown) errorsBehind.add(run.thrown.error);
-      // There's no response yet, so none was replaced.
+      // The request has no response yet, so any error in `c.error` can't have replaced one.
       else if (run && !c.finalized) errorsBehind.add(c.error);
       closeCall();
     };
@@ -73,9 +76,9 @@ export function startHandling(c: Context, next: Next): Handling {
 
   /** Whether `onError` replaced this response because of an upstream timeout. */
   function isReplaced(response: Response | undefined): boolean {
-    // Hono 5 wraps non-Error values.
+    // Also check `cause`, because Hono 5 wraps thrown values that aren't Errors.
     if (errorsBehind.has(c.error) || errorsBehind.has(c.error?.cause ?? c.error)) return false;
-    // A step may have assigned `c.error` itself.
+    // An unknown error isn't proof, because a step may have assigned `c.error` itself. Check that the response changed.
     return c.finalized && !(response && isSameResponse(response, c.res));
   }
 
@@ -98,7 +101,8 @@ export function startHandling(c: Context, next: Next): Handling {
     openCalls++;
     try {
       await next();
-      // If the handler is combined with this middleware, its response can't be distinguished from others.
+      // No later step ran, so treat `c.res` as this step's response. Don't if this is the last step: the handler is
+      // then combined with this middleware, and `c.res` could be another middleware's response.
       if (innermost === first && !first.isLast && c.finalized) recordResponse(c, first, c.res);
     } catch (error) {
       hasRejected = true;

@@ -15,7 +15,7 @@ type Builder = (...args: unknown[]) => Response | Promise<Response>;
 type HeaderArgs = [name: string, value?: string, options?: { readonly append?: boolean }];
 
 interface Work {
-  /** Whether a running step hasn't called `next` yet, or `onError` is handling its error. */
+  /** True while a running step hasn't called `next` yet, and while `onError` is handling that step's error. */
   isGoingOn: boolean;
   /** Headers set before any response. */
   early: Headers;
@@ -80,7 +80,8 @@ function followHeaderCalls(c: Context, work: Work): void {
     if (c.finalized && isTaken(c.res)) setHeader(c.res.headers, ...args);
     else header(...args);
   });
-  // Middleware that replaces the response, such as compression, sets its headers before or immediately after doing so.
+  // Forget the calls that belong to this response. Wait a microtask first, because middleware that replaces the
+  // response, such as compression, may set its headers immediately afterward.
   onResponse(c, () => queueMicrotask(() => work.lateCalls.splice(0)));
 }
 
@@ -103,8 +104,8 @@ function replaceBuilders(c: Context, work: Work): void {
       return built instanceof Promise ? built.then(note) : note(built);
     });
   }
-  // Other middleware may also build a response during this time. If that response replaces `c.res`, restore what it
-  // missed: the status and the one header Hono doesn't merge.
+  // Other middleware may also call a builder while the separate context is in use. If its response replaces `c.res`,
+  // give it what the shared context would have: the status, and the content type, which Hono doesn't merge.
   onResponse(c, (response) => {
     const status = builtApart.get(response);
     if (status === undefined || !c.finalized) return response;

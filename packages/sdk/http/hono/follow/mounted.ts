@@ -2,9 +2,10 @@ import type { Context, Next } from "hono";
 import { copyErrorResponse, onResponse } from "./context-writes.ts";
 import { recordMountedResponse, type StepRun } from "./step-run.ts";
 
-// Hono wraps each step of a mounted app that has its own `onError`. The wrapper handles the step's errors and drops its
-// response if the context already has one, such as after a timeout. Nothing else references that response. To capture
-// it, the wrapper gets a view of the context that has no response until the step sets one or calls `next`.
+// If a mounted app has its own `onError`, Hono wraps each of that app's steps to handle their errors. The wrapper drops
+// a step's response if the context already has one, such as after a timeout, and nothing else references the dropped
+// response. To capture it, this module passes the wrapper a view of the context. The view appears to have no response
+// until the step sets one or calls `next`.
 
 const viewed = new WeakMap<object, Context>();
 
@@ -32,7 +33,7 @@ export async function runMounted(
       c.res = response;
       isOwnResponse = true;
     } else if (run.thrown) {
-      // In Hono, an error response replaces any other.
+      // Set `c.res` even though the step is late, because Hono lets an error response replace an existing one.
       run.response = copyErrorResponse(response);
       c.res = response;
     }
@@ -45,7 +46,8 @@ export async function runMounted(
     },
     set(_, key, value) {
       if (key === "error") run.thrown = { error: value };
-      // `c.res = undefined` finalizes the context, which must not be mistaken for another step's response.
+      // `c.res = undefined` sets `c.finalized`. Note that this step did it, or it would look like another step
+      // responded.
       if (key === "res" && !value && !isOvertaken()) isOwnResponse = true;
       if (key !== "res" || !value) return Reflect.set(c, key, value);
       respond(value);

@@ -37,11 +37,12 @@ export function beginRun(c: Context, step: Step): StepRun {
 export function recordEnd(c: Context, run: StepRun, result: unknown, errorBefore: unknown): void {
   if (result) {
     const response = result as Response;
-    // Hono discards a response if one already exists, but this step may have set the existing one.
+    // The step is late if the request already has a response, unless the step set that same response itself.
     run.isLate = c.finalized && !isSameResponse(response, c.res);
     recordResponse(c, run, response, hasErrorWithoutResponse(c));
   } else if (c.finalized && c.error === errorBefore) {
-    // A combined step returns nothing, so `c.res` may come from a timeout, which must not release the key.
+    // A combined step returns nothing, so `c.res` may come from a timeout inside it. Don't record that as the step's
+    // own failure, which could release the key.
     if (run.isCombined) run.response = c.res;
     else recordResponse(c, run, c.res);
   }
@@ -53,7 +54,10 @@ export function recordMountedResponse(c: Context, run: StepRun, response: Respon
   if (run.thrown) recordFailure(c, run, describeError(run.thrown.error));
 }
 
-/** Records a step's error. `onError` doesn't know what the handler did, so its status never releases the key. */
+/**
+ * Records a step's error. The failure status comes from the error itself. `onError` doesn't know what the handler did,
+ * so the status it chooses must never release the key.
+ */
 export function recordError(c: Context, run: StepRun, error: unknown): void {
   run.thrown = { error };
   run.isLate = c.finalized;
@@ -79,13 +83,14 @@ export function recordResponse(
 
 function recordFailure(c: Context, run: StepRun, { status, headers }: Head): void {
   run.failure = status >= 400 ? { status, headers: new Headers(headers) } : undefined;
-  // The header may belong to another response produced while this step ran.
+  // Drop Retry-After if it may have been inherited, either from before this step or from a response produced while it
+  // ran.
   if (run.inheritsRetryAfter || (run.isLate && hasRetryAfter(c))) run.failure?.headers.delete("retry-after");
 }
 
 /**
- * Only an `HTTPException` counts as the step's own response. Any other error is treated as a bare 500, because an
- * earlier Retry-After may have been meant for a 202.
+ * Returns the status and headers for a thrown error. Only an `HTTPException` counts as the step's own response. Any
+ * other error becomes a 500 without headers, because a Retry-After set before the error may have been meant for a 202.
  */
 function describeError(error: unknown, headers = new Headers()): Head {
   if (!isHttpException(error)) return { status: 500, headers: new Headers() };

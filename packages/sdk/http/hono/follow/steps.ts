@@ -61,12 +61,14 @@ async function runStep(c: Context, [call, { handler }]: RouterEntry, next: Next)
   }
 
   return observed(async () => {
-    // A `next` call outlives the next step: it stays pending until `onError` has handled that step's error.
+    // Observe the `next` call too. If the next step throws, that call stays pending until `onError` has handled the
+    // error.
     const result = await runWithOwnHeaders(c, callStep, () => observed(next)).catch((error: unknown) => {
       recordError(c, run, error);
       throw error;
     });
-    // A mounted step always returns `c.res`. After an early response, that may not be the step's own.
+    // Ignore a mounted step's result. It's always `c.res`, which may be another step's response if that step responded
+    // early.
     const own = isMounted ? undefined : result;
     if (!run.response && (own || !all.some((observer) => observer.isAnsweredEarly())))
       recordEnd(c, run, own, errorBefore);
