@@ -8,7 +8,10 @@ export interface Value {
   readonly keptUntil: number;
 }
 
-/** The highest fencing token used with a key. It outlives the value so a stale write can't restore it. */
+/**
+ * The highest fencing token used with a key. It's kept after the value is gone, so a stale write can't bring the value
+ * back.
+ */
 export interface Fence {
   readonly fence: number;
   /** Each writer's latest write number under this token, so a retry can't undo a later write. */

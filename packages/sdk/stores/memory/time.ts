@@ -26,7 +26,10 @@ interface Reading {
   readonly date: number;
 }
 
-/** The platform clock, except that `now()` also advances with fake timers, and with `Date` while they're installed. */
+/**
+ * The platform clock, except that `now()` also advances when a fake timer fires. While fake timers are installed, it
+ * advances with `Date` too.
+ */
 export function testClock(): Clock {
   let latest = 0;
   let aheadMs = 0;
@@ -37,7 +40,8 @@ export function testClock(): Clock {
       hasFakeTimers() && origin?.setTimeout === setTimeout ? origin.at + Date.now() - origin.date : 0;
     const byPlatform = systemClock.now();
     latest = Math.max(latest, byPlatform + aheadMs, byDate);
-    // Keeping this offset also stops the clock from moving backward when a fake `performance` starts at 0.
+    // Remember how far ahead of the platform clock we are, so later readings continue from here. This also stops the
+    // clock from moving backward when a fake `performance` starts at 0.
     aheadMs = latest - byPlatform;
     if (hasFakeTimers() && origin?.setTimeout !== setTimeout)
       origin = { setTimeout, at: latest, date: Date.now() };
@@ -52,7 +56,8 @@ export function testClock(): Clock {
         // When a timer fires, its delay has elapsed even if no clock shows it.
         if (start.at + ms - now() >= EARLY_MS) {
           latest = start.at + ms;
-          // The test may have set the date back since the previous origin.
+          // Measure `Date` from this timer's start, because the test may have set the date back since `origin` was
+          // recorded.
           origin = start;
         }
         fn();
@@ -62,8 +67,9 @@ export function testClock(): Clock {
 }
 
 /**
- * The store's time in integer milliseconds. It follows `Date` but doesn't jump while a lease is held, because a test
- * that only sets the date hasn't run the holder's timers.
+ * Returns a function that reads the store's time in integer milliseconds. The time follows `Date`, but ignores jumps
+ * while a lease is held. A test that only sets the date hasn't run the holder's timers, so the jump could expire a
+ * lease that had no chance to renew.
  */
 export function storeTime(clock: Clock, database: MemoryDatabase): () => number {
   let start = { time: clock.wall(), at: instant(clock) };
@@ -73,13 +79,16 @@ export function storeTime(clock: Clock, database: MemoryDatabase): () => number 
     if (Math.abs(date - steady) <= ROUNDING_MS) return date;
     const ends = listLeaseEnds(database, steady);
     if (ends.some((end) => end > steady)) return steady;
-    // Moving backward would revive an expired lease that's still stored.
+    // Follow the jump in `Date`, but not backward while an expired lease is still stored, which would revive it.
     start = { time: ends.length > 0 ? Math.max(date, steady) : date, at: instant(clock) };
     return start.time;
   };
 }
 
-/** Kept short, because one lease-long timer would expire the lease in tests that run all timers. */
+/**
+ * The interval of the `watchLeaseEnds` timer. It's short because a single timer as long as the lease would expire the
+ * lease in tests that run all timers.
+ */
 const WATCH_MS = 1000;
 
 /**
@@ -92,7 +101,8 @@ export function watchLeaseEnds(clock: Clock, database: MemoryDatabase, now: () =
     if (!hasFakeTimers() || Date !== PlatformDate) return;
     const time = now();
     if (!listLeaseEnds(database, time).some((end) => end > time)) return;
-    // Don't clear earlier timers: `node:test` removes the wrong one when given a timer created before its reset.
+    // Ignore earlier timers instead of clearing them. If a timer was created before `node:test` reset its fake timers,
+    // clearing it removes the wrong timer.
     const timer = backgroundTimer(clock, () => timer === latest && watch(), WATCH_MS);
     latest = timer;
   };

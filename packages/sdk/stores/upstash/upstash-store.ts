@@ -78,8 +78,8 @@ interface Requester extends SyncingRequester {
  */
 function findRequester(redis: UpstashRedis): Requester {
   const { client, subscribe } = (redis ?? {}) as { client?: Partial<Requester>; subscribe?: unknown };
-  // Check for `subscribe` to rule out pipelines and clients older than 1.34.5, which also have a requester. Those older
-  // clients can't abort requests.
+  // Pipelines and clients older than 1.34.5 also have a requester, so check for `subscribe` to rule them out. Those
+  // older clients can't abort requests.
   if (typeof client?.request !== "function" || typeof subscribe !== "function")
     throw wrongClient(
       "upstashStore needs an @upstash/redis client (1.34.5 or newer): upstashStore(new Redis({ url, token })). " +

@@ -30,8 +30,8 @@ export function createChannels(): Channels {
       return { closed };
     },
     publish(channel, message) {
-      // Deliver after the command finishes. Fake timers may intercept `queueMicrotask` as well as timers, but not
-      // promises.
+      // Deliver after the command finishes. Use a promise, because fake timers may intercept `queueMicrotask` and
+      // timers, but not promises.
       for (const { onMessage } of findSubscribers(channel)) void Promise.resolve(message).then(onMessage);
     },
     hasSubscriber: (channel) => findSubscribers(channel).length > 0,

@@ -19,7 +19,7 @@ export type TableName =
 export interface Database {
   table(step: Step, name: TableName): Table<Expiring>;
   readonly channels: Pick<Channels, "publish" | "hasSubscriber">;
-  /** Retains a new lock's fencing tokens beyond the lock's lifetime. */
+  /** Called when a lock is created, so that `lastFence` can return its last fencing token after it's deleted. */
   keepFence(step: Step, name: string, lock: { readonly fence: number }): void;
   /** The last fencing token of a deleted lock, or 0. */
   lastFence(step: Step, name: string): number;
@@ -33,7 +33,10 @@ export interface MemoryDatabase extends Database {
 
 export function createDatabase(): MemoryDatabase {
   const tables: MemoryDatabase["tables"] = new Map();
-  /** Each name's latest lock, which may never be acquired, and the highest token of its predecessors. */
+  /**
+   * For each name, the most recently created lock and the highest fencing token of earlier locks with that name. The
+   * earlier token is needed because the new lock may never be acquired.
+   */
   const fences = new Map<string, { readonly lock: { readonly fence: number }; readonly earlier: number }>();
   const lastFence: Database["lastFence"] = ({ namespace }, name) => {
     const kept = fences.get(`${namespace} ${name}`);

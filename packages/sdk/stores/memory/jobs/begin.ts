@@ -23,7 +23,10 @@ import {
   startAttempt,
 } from "./task.ts";
 
-/** Starts an attempt under the task's lock, or reports why it can't. Without a lease, it only reports why. */
+/**
+ * Starts an attempt under the task's lock, or reports why it can't. A request without a lease (`fence` is 0) never
+ * starts one, and only gets the reason.
+ */
 export function begin(step: Step, request: StoreBeginRequest): BeginReply {
   const { now } = step;
   const known = findTask(step, request.task);
@@ -40,7 +43,7 @@ export function begin(step: Step, request: StoreBeginRequest): BeginReply {
   if (compareAttempts(request, task.latest) <= 0) return { state: "stale", now };
 
   if (task.state === "running") {
-    // This lease proves that the previous one ended.
+    // This request has a newer lease, so the attempt recorded as running must have lost its own.
     endRun(step, request.task, runId(task.latest), { state: "abandoned", endedAt: now });
     Object.assign(task, { state: "abandoned", endedAt: now, error: null });
   }
@@ -57,7 +60,8 @@ function answerWithoutLease(delivery: Delivery, isNew: boolean): BeginReply {
   if (request.held) return refuseAsRunning(delivery, now + request.lockAtMostForMs);
   if (task.state !== "running" && hasNoAttemptLeft(delivery)) return refuseAsExhausted(delivery);
 
-  // New occurrences arriving within lockAtLeastForMs are the same tick with different IDs. Only the first may queue.
+  // New occurrences that arrive within lockAtLeastForMs of each other are treated as one scheduler tick delivered with
+  // different IDs. Only the first may queue for the lock.
   if ("job" in request.task && isNew && request.lockAtLeastForMs > 0) {
     if (job?.arrival && isForAnother(delivery, job.arrival))
       return refuseAsTooSoon(delivery, job.arrival, true);
@@ -73,7 +77,7 @@ function start({ step, ask: request, task, job }: Delivery): void {
   startAttempt(task, request, now);
   if (task.previousAt === undefined) task.previousAt = findPreviousTime(job, request);
   saveTask(step, task, runningKeepMs(request));
-  // A `once` key keeps the previous error for calls that waited for that attempt.
+  // A `once` key keeps the previous attempt's error, because calls that waited for that attempt still need it.
   if ("once" in request.task) return;
 
   task.error = null;

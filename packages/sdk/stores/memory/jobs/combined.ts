@@ -61,7 +61,10 @@ export function finishAndReleaseJob(
   return { wasHeld: release(step, lease.name, lease), work: state };
 }
 
-/** Cancels any attempt started by a call that got no reply. If its request is still in flight, it becomes stale. */
+/**
+ * Cancels any attempt started by a call that got no reply. If the call's start request is still in flight, it will be
+ * rejected as stale.
+ */
 export function withdrawJobStart(step: Step, call: JobCall): void {
   const task = findTask(step, call.task) ?? newTask(call.task);
   if (isRunningFor(task, call)) {
@@ -78,8 +81,8 @@ function recordCall(task: TaskState, { id }: JobCall): void {
 }
 
 /**
- * Whether the call gave up or its attempt ended. Its delayed requests would otherwise start an attempt that nobody
- * runs.
+ * Whether the call gave up or its attempt ended. If so, its delayed requests must be rejected, or they would start an
+ * attempt that nobody runs.
  */
 function isOver(task: TaskState, call: JobCall): boolean {
   return (task.calls?.includes(call.id) ?? false) && !isRunningFor(task, call);

@@ -31,7 +31,7 @@ export function finish(step: Step, request: FinishAsk): FinishReply {
   if (status === "new") {
     const attemptsBefore = task.attempts - Number(compareAttempts(request, task.latest) === 0);
     recordOutcome(step, task, outcome, now);
-    // A rejection doesn't count as an attempt.
+    // A rejection (a failure with `remembered` set to false) doesn't count as an attempt.
     if ("job" in request.task && request.state === "failed" && !request.remembered)
       task.attempts = attemptsBefore;
   }
@@ -48,7 +48,8 @@ export function classifyOutcome(
   outcome: Pick<FinishAsk, "fence" | "round" | "state">,
 ): "new" | "repeated" | "ignored" | "stale" {
   const order = compareAttempts(outcome, task.latest);
-  // No attempt follows a success under the same lease, so the task has since been forgotten or reopened.
+  // The task has a later round under the same lease. A success is never retried, so that round must come from `forget`
+  // or `reopen`, not from another attempt.
   if (order < 0 && outcome.state === "succeeded" && outcome.fence === task.latest.fence) return "ignored";
   if (order < 0) return "stale";
   if (order > 0) return task.state === "succeeded" ? "stale" : "new";
@@ -74,7 +75,8 @@ export function recordOutcome(step: Step, task: TaskState, outcome: Outcome, end
   const { state, fence, round, result, resultTypes, remembered, error } = outcome;
   Object.assign(task, { state, latest: { fence, round }, endedAt, result, resultTypes, remembered, error });
   task.attempts = Math.max(task.attempts, 1);
-  // An attempt whose start request was lost reuses the previous attempt's number, but not its result.
+  // If this attempt's start request was lost, it has the same number as the previous attempt. Clear `sharedAttempt` so
+  // that this outcome isn't treated as the previous attempt's shared result.
   task.sharedAttempt = 0;
   const isShared = outcome.keepForMs === 0;
   if (isShared)
@@ -85,8 +87,8 @@ export function recordOutcome(step: Step, task: TaskState, outcome: Outcome, end
 type EndedRun = FinishAsk & Outcome & { readonly endedAt: number; readonly countsFor: number };
 
 /**
- * Whether the job's record lacks this outcome, so a retry must record it again. This includes a removed job, which
- * Redis can't tell from an interrupted script.
+ * Whether the job's record lacks this outcome, so a retried `finish` must record it again. This is also true if the job
+ * was removed. That matches Redis, which can't tell a removed job from one that an interrupted script didn't update.
  */
 function isMissingInJob(step: Step, { task, state, endedAt, countsFor }: EndedRun): boolean {
   if ("once" in task) return false;
@@ -123,7 +125,7 @@ export function withdraw(
     // If an earlier attempt ran, lockAtLeastForMs still applies.
     if (task.attempts === 0 && job?.fence === request.fence) job.start = undefined;
   } else if (task.state === "running") {
-    // This lease proves that the previous one ended.
+    // This request has a newer lease, so the attempt recorded as running must have lost its own.
     endRun(step, request.task, runId(task.latest), { state: "abandoned", endedAt: step.now });
     task.state = "abandoned";
   }

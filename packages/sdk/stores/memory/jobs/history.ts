@@ -29,10 +29,12 @@ export function addRun(
   if (history.runs.some(({ id }) => id === line.id)) return;
 
   history.runs.unshift({ ...task, ...line, scheduledAt, host, metadata: copyJson(metadata), error: null });
-  // A retry can add its run after newer ones if the job was removed in between.
+  // Sort, because this run may not be the newest. If the job was removed, a retried request can add its run again after
+  // newer ones.
   history.runs.sort((a, b) => b.startedAt - a.startedAt);
   if (history.runs.length <= TASK_LIMITS.runs.max) return;
-  // Keep the most recently started run, because it shows the job's state.
+  // Drop the oldest entry, unless it's the most recently started run, which shows the job's state. In that case, drop
+  // the second oldest.
   const isOldestKept = history.runs.find(hasStarted) === history.runs.at(-1);
   history.runs.splice(isOldestKept ? -2 : -1, 1);
 }
@@ -55,7 +57,7 @@ export function hasStarted({ state }: RunRecord): boolean {
   return state !== "skipped";
 }
 
-/** Counts the occurrences skipped in favor of another since the last run started. */
+/** Counts the occurrences that were skipped because of another occurrence, since the last run started. */
 export function countRefusedOccurrences(step: Step, job: string): number {
   const refused = new Set<string>();
   for (const run of histories(step).get(job)?.runs ?? []) {

@@ -7,13 +7,16 @@ import type { Table } from "../database/table.ts";
 export interface Job {
   /** Taken from the latest run that had a schedule. */
   schedule: Schedule | undefined;
-  /** The latest scheduled time that was started. */
+  /** The latest scheduled time for which a run has started. */
   latestAt: number | null;
   /** The fencing token of the latest run under the job's lock. It proves that earlier leases have ended. */
   fence: number;
-  /** When that run started; `null` if it was withdrawn. */
+  /** When the run identified by `fence` started, or `null` if it was withdrawn. */
   startedAt: number | null;
-  /** During `lockAtLeastForMs`, only one occurrence may start, and only one new occurrence may queue. */
+  /**
+   * During `lockAtLeastForMs`, only one occurrence may start (`start`), and only one new occurrence may queue
+   * (`arrival`).
+   */
   start: Reservation | undefined;
   arrival: Reservation | undefined;
   lastSucceededAt: number | null;
@@ -70,7 +73,7 @@ export function recordStart(
   const scheduledAt = credibleTime(step, request);
   const job = keepJob(step, name, expression === null ? keepMs : Math.max(keepMs, SCHEDULED_KEEP_MS));
   if (expression !== null) {
-    // A new schedule counts from its first scheduled time if that run starts early.
+    // A new schedule takes effect now or, if this run started early, at this run's scheduled time.
     const since =
       job.schedule && !hasNewSchedule(job, request)
         ? job.schedule.since
@@ -85,7 +88,10 @@ export function recordStart(
   if (scheduledAt !== null) job.latestAt = Math.max(job.latestAt ?? 0, scheduledAt);
 }
 
-/** Called once the latest run under the job's lock is over. If no run has ended since it started, it crashed. */
+/**
+ * Records a failure if the latest run under the job's lock crashed. Call this once that run's lease is over. The run
+ * crashed if no success or failure has been recorded since it started.
+ */
 function recordCrash(job: Job): void {
   const succeededAt = job.lastSucceededAt ?? 0;
   const failedAt = job.lastFailedAt ?? 0;
@@ -95,7 +101,8 @@ function recordCrash(job: Job): void {
 }
 
 /**
- * The previously started scheduled time. Null if the schedule changed, because the intervening times were never due.
+ * Returns the latest scheduled time that was started, if it's before this request's. Returns `null` if the schedule
+ * changed, because the times in between were never due and must not be reported as missed.
  */
 export function findPreviousTime(job: Job | undefined, request: BeginAsk): number | null {
   if (!job || job.latestAt === null || request.scheduledAt === null || hasNewSchedule(job, request))

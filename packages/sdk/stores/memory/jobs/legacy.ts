@@ -5,8 +5,9 @@ import type { BeginAsk } from "../../../runs/commands/task-commands.ts";
 const EVERY_DAY = /^(\S+ ){2,3}\* \* \*$/;
 
 /**
- * Workers built from commit 4bda6a2b don't tell the Durable Object how long to list a job: a week, or until 90 days
- * after its next scheduled run. The object can't parse schedules, so it assumes that run is a day or a year away.
+ * Returns how long to list a job if the request has no `listedMs`, which Workers built from commit 4bda6a2b don't send.
+ * An unscheduled job is listed for a week, and a scheduled job until 90 days after its next run. The Durable Object
+ * can't parse schedules, so it assumes the next run is a day away if the job runs every day, and a year away otherwise.
  */
 export function legacyListedMs({ schedule }: BeginAsk): number {
   if (schedule === null) return 7 * DAY_MS;

@@ -42,7 +42,8 @@ export function acquireAndBegin(
   maxWaiters: number,
 ): AcquiredWith<OnceBeginReply> {
   const task = findTask(step, ask.task) ?? newTask(ask.task);
-  // A retry may already hold the lock, and can only find out by acquiring.
+  // If this call already started the running attempt, this request is a retry and may already hold the lock. Only
+  // `acquire` can tell, so don't reply from the stored state.
   const reply = isRunningFor(task, ask) ? undefined : findAnswer(task, ask);
   if (reply) return { lock: "skipped", work: reply };
 
@@ -57,7 +58,8 @@ function findAnswer(task: TaskState, request: OnceBeginRequest): OnceBeginReply 
   const succeeded = { state: "succeeded", result, remembered, ...(resultTypes && { resultTypes }) } as const;
   if (hasOtherFingerprint(task, request.fingerprint)) return { state: "mismatch" };
   if (task.state === "succeeded") return succeeded;
-  // The rest only applies to calls that waited. A faster call may have already started the next attempt.
+  // The rest only applies to a call that waited for an attempt that has now ended. Compare attempt numbers instead of
+  // checking the state, because a faster call may have already started the next attempt.
   if (request.awaitedAttempt === 0 || endedAttempt(task) < request.awaitedAttempt) return undefined;
   if (hasSharedResult(task))
     return fingerprintsDiffer(task.fingerprint, request.fingerprint) ? undefined : succeeded;
@@ -67,7 +69,8 @@ function findAnswer(task: TaskState, request: OnceBeginRequest): OnceBeginReply 
 function begin(step: Step, task: TaskState, request: OnceBeginRequest, fence: number): OnceBeginReply {
   const attempt = { ...request, fence, round: 1, lock: "task" } as const;
   if (isRunningFor(task, request)) {
-    // An earlier reply was lost, so the function never ran. This start replaces the earlier one.
+    // This call already started an attempt, but the reply was lost, so the function never ran. Replace that attempt
+    // with this one.
     discountAttempt(task);
   } else if (compareAttempts(attempt, task.latest) <= 0) {
     return { state: "stale" };

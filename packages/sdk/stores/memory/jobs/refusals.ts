@@ -5,7 +5,8 @@ import { addRun, countRefusedOccurrences } from "./history.ts";
 import type { Job, Reservation } from "./job.ts";
 import type { TaskState } from "./task.ts";
 
-// Replies from `begin` that don't start an attempt. Those that end the call are recorded in the job's history.
+// Replies from `begin` that don't start an attempt. If the client will give up after the reply, the skip is recorded in
+// the job's history.
 
 /** A request with its task and job. `once` keys have no job. */
 export interface Delivery {
@@ -55,7 +56,10 @@ export function refuseAsBusy(delivery: Delivery): BeginReply {
   return { state: "busy", now: step.now, retryAfterMs: request.lockAtMostForMs + turnsAheadMs(delivery) };
 }
 
-/** Staggers the retries of occurrences rejected together, because schedulers only redeliver a few times. */
+/**
+ * Returns an extra delay that staggers the retries of occurrences rejected together. Schedulers only redeliver a few
+ * times, so those retries shouldn't collide again.
+ */
 function turnsAheadMs({ step, ask: request }: Delivery): number {
   const refused = "job" in request.task ? countRefusedOccurrences(step, request.task.job) : 0;
   return Math.max(refused - 1, 0) * request.lockAtMostForMs;

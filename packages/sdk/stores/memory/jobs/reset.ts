@@ -13,7 +13,8 @@ export function reopen(step: Step, id: Task, force: boolean, hasEnded: HasEnded)
     if (!hasEnded(task)) return "running";
     endRun(step, id, runId(task.latest), { state: "abandoned", endedAt: step.now });
   }
-  // Incrementing the round makes duplicate reports of this success stale. Any other attempt can still report success.
+  // Increment the round so that a duplicate report of this success can't mark the task as succeeded again. If the
+  // latest attempt didn't succeed, keep the round so that it can still report a success.
   if (task.state === "succeeded") task.latest = { ...task.latest, round: task.latest.round + 1 };
   task.wasInterrupted ||= task.state === "running" || task.state === "abandoned";
   Object.assign(task, { state: "idle", attempts: 0, result: null });
@@ -25,7 +26,7 @@ const MAX_FORGETTING_CALLS = 16;
 /** Clears a `once` key. Returns false if it's running or its result doesn't match `fence`. */
 export function forget(step: Step, { once, id, fence }: ForgetAsk): boolean {
   const task = findTask(step, { once });
-  // A retry must not delete a later result.
+  // `forgottenBy` detects a retry of this call, which must not delete a result stored since the first try.
   if (!task || task.state === "idle" || task.forgottenBy.includes(id)) return true;
   if (task.state === "running" && step.now < task.deadline) return false;
   if (fence !== undefined && task.latest.fence !== fence) return false;

@@ -17,8 +17,8 @@ export interface AttemptId {
 export interface TaskState {
   readonly id: Task;
   /**
-   * `idle` means no attempt counts: there was none, it was withdrawn, the task was reopened or forgotten, or its result
-   * isn't retained.
+   * `idle` means the task can run as if it were new: it has had no attempt, its attempt was withdrawn, it was reopened
+   * or forgotten, or its result isn't retained.
    */
   state: "running" | "succeeded" | "failed" | "abandoned" | "idle";
   attempts: number;
@@ -36,7 +36,9 @@ export interface TaskState {
   startedAt: number | null;
   endedAt: number | null;
   deadline: number;
-  /** The job's scheduled time that was started before this task, or `undefined` until this task starts. */
+  /**
+   * Of the job's scheduled times that started before this task did, the latest one. `undefined` until this task starts.
+   */
   previousAt: number | null | undefined;
   /** Jobs only: the scheduled time, falling back to the latest attempt's start time. */
   countsFor: number | null;
@@ -64,7 +66,10 @@ export function saveTask(step: Step, task: TaskState, keepMs: number): void {
   tasks(step).set(taskKey(task.id), task);
 }
 
-/** Retains a task for at least `keepMs`. Nothing ran, so the `longestKeepMs` period doesn't restart. */
+/**
+ * Retains a task for at least `keepMs` when nothing ran. Unlike `saveTask`, it doesn't restart the `longestKeepMs`
+ * period.
+ */
 export function keepTask(step: Step, task: TaskState, keepMs: number): void {
   task.keptUntil = Math.max(task.keptUntil, step.now + keepMs);
   tasks(step).set(taskKey(task.id), task);
@@ -83,7 +88,10 @@ export function parseTaskKey(key: string): Task {
   return occurrence === undefined ? { once: name } : { job: name, occurrence };
 }
 
-/** Whether the fingerprints conflict. Never true for a `once` key that's failed or idle, unless it was interrupted. */
+/**
+ * Whether `fingerprint` conflicts with the task's. A failed or idle `once` key accepts any fingerprint, unless one of
+ * its attempts was interrupted.
+ */
 export function hasOtherFingerprint(task: TaskState, fingerprint: string): boolean {
   const isFree =
     "once" in task.id && (task.state === "failed" || task.state === "idle") && !task.wasInterrupted;
@@ -104,7 +112,8 @@ export function startAttempt(
   request: Pick<BeginAsk, "fence" | "round" | "lock" | "lockAtMostForMs" | "fingerprint">,
   now: number,
 ): void {
-  // A shared result survives one more attempt, but must not be mistaken for a different request's result.
+  // Keep the previous attempt's shared result available during this attempt, but only if their fingerprints match.
+  // Otherwise, it could be mistaken for the result of a different request.
   if (!hasSharedResult(task) || task.fingerprint !== request.fingerprint) task.sharedAttempt = 0;
   task.wasInterrupted ||= task.state === "abandoned";
   task.state = "running";

@@ -13,7 +13,7 @@ import { advance, findWaiter, joinQueue, leaveQueue, listQueue } from "./queue.t
 export function acquire(step: Step, request: Request, mode: AcquireMode, maxWaiters: number): AcquireReply {
   const lock = openLock(step, request.target);
   const caller = () => findWaiter(lock, request.claim.attempt);
-  // Don't serve waiters before a steal, which would evict them.
+  // Don't serve waiters before a steal, which would immediately revoke their new leases.
   if (mode === "barge-steal") expireLeases(lock, step.now);
   else advance(step, lock, caller());
   const reply = decide(lock, request, mode, maxWaiters, step.now);
@@ -53,7 +53,8 @@ function decide(
   waiter.askedAt = now;
   waiter.isSkipped = false;
   const position = listQueue(lock).indexOf(waiter) + 1;
-  // A skipped waiter that's back at the front may fit even when the next waiter doesn't.
+  // A skipped waiter that polls again regains its place, which may be at the front. It may fit in capacity that was too
+  // small for the next waiter, so check for room.
   if (position === 1 && hasRoom(lock, target.weight, waiter.capacity, now)) return take(lock, request, now);
   return busy("queued", lock, position, now);
 }

@@ -70,7 +70,10 @@ export function summarize(step: Step, name: string): ListedLock | undefined {
   };
 }
 
-/** Hashes an attempt ID, which is secret. `crypto.subtle` would resolve too late under fake timers. */
+/**
+ * Hashes an attempt ID, which is secret. Avoids `crypto.subtle` because its promise would resolve too late under fake
+ * timers.
+ */
 export function hashAttempt(attempt: string): string {
   return bytesToHex(sha1(utf8ToBytes(attempt)));
 }

@@ -31,8 +31,9 @@ export function extend(step: Step, { name, ttlMs, minFence, ...claim }: Extensio
 }
 
 /**
- * Returns whether this request or an earlier try released the lease. An expired lease that no command has noticed yet
- * is released normally. It needs no lock delay, because nobody else has held the lock and its holder has stopped.
+ * Returns whether this request or an earlier try released the lease. If the lease has expired but no command has
+ * removed it yet, it's released normally, without a lock delay. That's safe because nobody else has held the lock
+ * since, and the holder has stopped working.
  */
 export function release(step: Step, name: string, claim: Claim): boolean {
   const lock = findLock(step, name);

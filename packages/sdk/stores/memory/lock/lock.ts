@@ -59,7 +59,7 @@ export interface Waiter extends Request {
   askedAt: number;
   /** The waiter appears to be gone. It isn't served or counted, but regains its place if it polls again soon. */
   isSkipped: boolean;
-  /** When this waiter will poll, having been told the lock may be free then. */
+  /** When this waiter was told to poll, because the lock may be free at that time. */
   pollsAt: number | undefined;
 }
 
@@ -118,8 +118,8 @@ export function hasEnded(lock: Lock, attempt: string, now: number): boolean {
 }
 
 /**
- * Returns a deleted lock's last fencing token if the clock is behind it, or 0. The clock moves backward after every
- * test that advances fake timers, but tokens must keep increasing.
+ * Returns a deleted lock's last fencing token if the clock hasn't passed it, or 0. Tokens are based on the clock, which
+ * moves backward after every test that advances fake timers. Continuing from the last token keeps them increasing.
  */
 function fenceAhead(step: Step, name: string): number {
   const fence = step.database.lastFence(step, name);

@@ -43,7 +43,10 @@ export function hasTimedOut({ since, terms }: Waiter, now: number): boolean {
   return terms.placeMs > 0 && since + terms.placeMs < now;
 }
 
-/** A live waiter either has an open stream or polls several times per claim window. */
+/**
+ * Whether the waiter appears to be gone. A live waiter either has an open stream or polls several times per claim
+ * window.
+ */
 export function isAbsent(step: Step, waiter: Waiter): boolean {
   return !isListening(step, waiter) && step.now - waiter.askedAt >= waiter.terms.claimMs;
 }
@@ -52,7 +55,10 @@ function isListening(step: Step, { terms }: Waiter): boolean {
   return terms.channel !== undefined && hasSubscriber(step, terms.channel);
 }
 
-/** A lock in constant use never expires, so entries for dead or canceled waiters would otherwise pile up. */
+/**
+ * Removes old entries for skipped waiters and canceled attempts. They would otherwise pile up, because a lock in
+ * constant use never expires.
+ */
 function forgetDeparted(lock: Lock, now: number): void {
   lock.waiters = lock.waiters.filter(({ isSkipped, askedAt }) => !isSkipped || now - askedAt <= SKIPPED_MS);
   lock.cancelled = new Map([...lock.cancelled].filter(([, until]) => until > now));
@@ -95,8 +101,8 @@ function skipAbsentWaiters(step: Step, lock: Lock, caller: Waiter | undefined): 
 }
 
 /**
- * A dead holder never releases its lease, so the first waiter polls when the lease expires. If that waiter might be
- * dead too, the first subscribed waiter also polls as a backup (`deputy`).
+ * Tells the first waiter to poll when the lease expires, because a dead holder never releases it. If that waiter isn't
+ * subscribed, it might be dead too, so the first subscribed waiter is also told to poll as a backup (`deputy`).
  */
 function tellWatchers(step: Step, lock: Lock, caller: Waiter | undefined): void {
   const [first, ...others] = listQueue(lock);

@@ -130,7 +130,7 @@ function ioredisConnection(client: Ioredis): Connection {
  * would use auto-pipelining, making each command wait for others.
  */
 function sender(client: Ioredis): Send {
-  // `createBuiltinCommand` creates two functions on every call.
+  // Cache the functions, because `createBuiltinCommand` creates two new ones on every call.
   const functions = new Map<string, ReturnType<Ioredis["createBuiltinCommand"]>["buffer"]>();
   return ([name = "", ...args]) => {
     const run = functions.get(name) ?? client.createBuiltinCommand(name.toLowerCase()).buffer;

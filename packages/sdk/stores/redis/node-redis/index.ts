@@ -96,7 +96,7 @@ interface Kind {
 function detectKind(client: NodeRedisClient): Kind {
   const has = (name: string) =>
     typeof (client as unknown as Record<string, unknown> | null | undefined)?.[name] === "function";
-  // Version 4, which lacks `destroy`, would send commands after they've timed out.
+  // Requiring `destroy` rules out version 4, which would send commands after they've timed out.
   if (typeof client?.isOpen === "boolean" && has("sendCommand") && has("destroy")) {
     if (has("nodeClient")) return ofCluster(client as NodeRedisCluster);
     if (has("getMasterNode"))

@@ -3,7 +3,10 @@ import { HoldfastError } from "../../../core/index.ts";
 import { type Emitter, nodeErrorOf, noteError, watchErrors } from "./connection-errors.ts";
 import type { OpenSubscriber } from "./subscriber.ts";
 
-/** Sends a command and returns the reply, modifying neither. `signal` creates the signal that aborts the wait. */
+/**
+ * Sends a command and returns the reply, modifying neither. Call `signal()` to get the signal that aborts waiting for
+ * the reply.
+ */
 export type Send = (command: readonly string[], signal: () => AbortSignal) => Promise<unknown>;
 
 /** Sends commands back to back on one connection and returns the outcome of each. */

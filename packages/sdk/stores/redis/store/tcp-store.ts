@@ -10,7 +10,7 @@ import { type Connection, checkPrefix, checkTogether, type Send, slotOf } from "
 import { sendOver, unusable } from "./send.ts";
 import { shareSubscriber } from "./subscriber.ts";
 
-/** Only Upstash supports key locking. Other servers would reject every new client's first script. */
+/** Only Upstash supports key locking. Trying it on any other server would make every new client's first script fail. */
 function isUpstash({ host }: Connection): boolean {
   return typeof host === "string" && host.endsWith(".upstash.io");
 }
