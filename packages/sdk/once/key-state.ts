@@ -12,7 +12,7 @@ export function stateOf({ state, error }: TaskRecord): OnceState["state"] {
     case "succeeded":
       return "remembered";
     case "failed":
-      // A canceled call doesn't store an error.
+      // A failure with no error means the call was canceled, so report the key as free.
       return error === null ? "free" : state;
     case "running":
       return state;

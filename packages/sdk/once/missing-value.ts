@@ -6,14 +6,20 @@ const MARKERS = ["null", "undefined", "NaN", "[object "];
 
 const EMAIL_ADDRESS = /[\w.+-]{1,64}@[a-zA-Z\d.]+/g;
 
-/** Returns the words suggesting that a key or scope was built from a missing value. Reveals nothing else from it. */
+/**
+ * Returns the words, such as `undefined`, that suggest a key or scope was built from a missing value. No other part of
+ * the text is returned.
+ */
 export function findMissingValues(text: string): string[] {
   if (!MARKERS.some((marker) => text.includes(marker))) return [];
   const words = text.replace(EMAIL_ADDRESS, withoutSurname).match(MISSING_VALUE) ?? [];
   return words.map((word) => word.replace(/ \w+/, " …"));
 }
 
-/** Null is also a surname (`john.null@example.com`), so it only counts as the entire local part or domain. */
+/**
+ * Masks "null" in an email address, because Null is also a surname (`john.null@example.com`). It still counts as a
+ * missing value if it's the entire local part or domain.
+ */
 function withoutSurname(address: string): string {
   return /^null@|@null$/.test(address) ? address : address.replaceAll("null", "name");
 }

@@ -72,7 +72,7 @@ export function asSucceeded({ result, remembered }: TaskRecord, { resultTypes }:
   return { state: "succeeded", result, remembered, ...(resultTypes !== undefined && { resultTypes }) };
 }
 
-/** A legacy service omits the details. Without them, a `Date` would be returned as a string. */
+/** Throws if a legacy service omitted the details. Decoding without them would turn a `Date` into a string. */
 function detailsOf({ once }: TaskRecord): OnceDetails {
   if (once) return once;
   throw new HoldfastError("refused", "the lock service is too old for once.peek and onlyIf: upgrade it.");

@@ -6,14 +6,18 @@ import {
 } from "../runs/results/response-rule.ts";
 import { asThrownSuccess } from "../runs/results/thrown-success.ts";
 
-// Anything `remember` declines is recorded as an ordinary failure, so every version runs the function again.
+// If `remember` returns false for a response, the attempt is recorded as an ordinary failure. Every Holdfast version
+// understands that state and runs the function again.
 
 /** Whether the function returned a response that lets the next call run again. */
 export function isFailedResponse(value: unknown, remember: Remember | undefined): value is Response {
   return remember ? isResponse(value) && freesKey(value, { remember }) : isUnsuccessfulResponse(value);
 }
 
-/** Thrown instead of a framework 404, which would count as success. The caller gets the original. */
+/**
+ * Wraps a thrown framework 404 so that it's recorded as a failure. Unwrapped, it would count as a success. The caller
+ * still gets the original 404.
+ */
 export class FailedThrow extends Error {
   override readonly name = "FailedResponse";
   readonly thrown: unknown;

@@ -31,7 +31,8 @@ export function startSeparately(context: TaskContext, plan: OncePlan): TryStart 
       );
       return records[0] ?? null;
     } catch (error) {
-      // The service API key may lack read permission. This call then runs next, which is always allowed.
+      // The service API key may lack read permission. Without the record, this call misses any shared result and runs
+      // the function itself, which is allowed unless `shareFailure` is set.
       if (!plan.shareFailure && hasCode(error, "unauthorized")) return null;
       throw error;
     }
@@ -40,7 +41,7 @@ export function startSeparately(context: TaskContext, plan: OncePlan): TryStart 
   async function beginWithLease(lease: Lease, awaitedAttempt: number): Promise<Start> {
     let start: Start | undefined;
     try {
-      // The awaited attempt may have finished and released the lock just after its record was read.
+      // Read the record again. The awaited attempt may have finished and released the lock just after the last read.
       const shared = awaitedAttempt > 0 ? findShared(plan, await readRecord(), awaitedAttempt) : undefined;
       if (shared) return shared;
       const reply = await requests.begin(lease, 1, false);
@@ -56,7 +57,7 @@ export function startSeparately(context: TaskContext, plan: OncePlan): TryStart 
     if (precheck.state !== "running" && precheck.state !== "busy") return toFinalStart(precheck);
     const isRunning = precheck.state === "running";
     const needsRecord = plan.acceptsShared && !plan.skipsIfRunning;
-    // If the key looks free, only read its record if the lock turns out to be held.
+    // If the key looks free, save a request: skip the read here, and do it below only if the lock turns out to be held.
     const readsFirst = needsRecord && (plan.shareFailure || isRunning || awaitedAttempt > 0);
     let record = readsFirst ? await readRecord() : null;
     const shared = findShared(plan, record, awaitedAttempt);
@@ -75,7 +76,10 @@ function asBusy(error: unknown): LockTimeoutError {
   throw error;
 }
 
-/** Finds the outcome that the awaited attempt, or a later one, shared with waiters. The next attempt preserves it. */
+/**
+ * Finds the outcome that the awaited attempt, or a later one, shared with waiters. That outcome stays in the record
+ * even after the next attempt starts.
+ */
 function findShared(
   plan: OncePlan,
   record: TaskRecord | null,

@@ -5,9 +5,9 @@ import type { StoredThrow, ThrownSuccess } from "../runs/results/thrown-success.
 import type { Succeeded } from "./commands/once-commands.ts";
 import { copyResponse } from "./response.ts";
 
-// Legacy builds may run alongside this one and would return unknown types as plain JSON, so results use the legacy
-// format when possible. Otherwise the record has `remembered: false`. Legacy builds then treat the result as dropped,
-// while this version still finds the result and its types.
+// Legacy builds may run alongside this one, so results use the legacy format when possible. A result that needs newer
+// types is stored with `remembered: false`. Legacy builds then treat it as dropped instead of returning those types as
+// plain JSON. This version still finds the result and its types.
 
 export interface EncodedResult extends StoredResult {
   readonly needsFullCodecs?: boolean;

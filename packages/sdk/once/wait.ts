@@ -25,9 +25,15 @@ export interface Wait {
 
 /** How long to wait for the event stream to open before polling in the meantime. */
 const STREAM_GRACE_MS = 500;
-/** The maximum delay stays below the shortest result retention. */
+/**
+ * Poll delays when no notification is expected. `maxMs` is below the shortest `keepForMs`, so a result doesn't expire
+ * between polls.
+ */
 const POLLING = { firstMs: 50, factor: 1.5, maxMs: 800 };
-/** Fallback for lost notifications, and for legacy builds, which don't send any. */
+/**
+ * Poll delays while listening for notifications. Polling continues because a notification can be lost, and legacy
+ * builds don't send any.
+ */
 const LISTENING = { firstMs: 1000, factor: 2, maxMs: 5000 };
 
 /** Returns a factory for each call's wait. `requestsPerTry` is how much of `maxRequests` one try consumes. */
@@ -100,7 +106,8 @@ function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: nu
         await raceTimeout(clock, Math.min(graceMs, remainingMs()), wakeUps.ready(), signal);
         graceMs = 0;
       }
-      // The attempt may have ended just before the stream opened.
+      // If the stream opened after the latest try, the attempt may have ended in between without a notification. Try
+      // again right away.
       const mayHaveMissed = wakeUps.open && !wasListening;
       if (!mayHaveMissed) await awaitNotification(inbox, Math.min(pollDelayMs(busy), remainingMs()));
       signal?.throwIfAborted();

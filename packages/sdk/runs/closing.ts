@@ -62,7 +62,8 @@ export function createOpenRuns(apiName: string, clock: Clock, ownLocks: Closable
     try {
       await (ownLocks?.close({ until }) ?? endLeases(clock, finishBy, open.leases, release));
     } finally {
-      // Wait for pending withdrawals, or the next process would mistake those starts for crashes.
+      // Wait for requests that withdraw attempts whose functions never ran. Otherwise, the next process would mistake
+      // those attempts for crashes.
       await waitWhile(
         clock,
         () => finishBy() + RELEASE_WAIT_MS,

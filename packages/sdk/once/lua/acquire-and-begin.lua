@@ -42,7 +42,7 @@ local function describe_result()
   return { 'succeeded', task.result_stored, task.result, Task.types_of_result(task) }
 end
 
--- Returns the outcome shared only with waiters, or nil.
+-- Returns the awaited outcome, or nil. Only calls that waited get a result that isn't kept, or an error.
 local function find_shared_reply()
   if Task.has_shared_result(task) then
     if Task.has_other_fingerprint(task, args.fingerprint) then return nil end
@@ -55,7 +55,8 @@ end
 
 -- Returns the stored outcome for this call, or nil if the call needs the lock.
 local function find_reply()
-  -- A retried request proceeds to the acquire, which returns its lease if still held.
+  -- If this call already started the attempt, the request is a retry. Go on to the acquire, which returns
+  -- the same lease if it's still held.
   if Task.is_running_for(task, args.call_id) then return nil end
   if Task.has_other_fingerprint(task, args.fingerprint) and not Task.is_free(task) then
     return { 'mismatch' }

@@ -34,7 +34,8 @@ local function report_start(attempt)
   return { 'began', now, attempt.attempts, '', 0, attempt.interrupted }
 end
 
--- A later lease on the same lock proves the attempt ended. Otherwise, assume it runs until its deadline.
+-- Whether the recorded attempt may still be running. It has ended if this caller now holds the lock that the
+-- attempt used. Otherwise, assume it runs until its deadline.
 local function may_still_run()
   local caller_has_its_lock = args.fence > 0 and args.lock == task.lock
   return task.state == 'running' and not caller_has_its_lock and now < task.deadline

@@ -26,7 +26,7 @@ local outcome = {
   -- "succeeded", "failed" or "abandoned".
   state = ARGV[4],
   attempts = tonumber(ARGV[5]),
-  -- The client's estimate of server time, because TIME is billed.
+  -- The client estimates the server's time, because calling TIME here would be a billed command.
   ended_at = tonumber(ARGV[6]),
   result = ARGV[7],
   result_types = ARGV[8],
@@ -36,7 +36,8 @@ local outcome = {
 }
 local channel = ARGV[12]
 
--- Attempts only start under this lock, so no later one exists and the record doesn't need to be read.
+-- Records the outcome without reading the record first. That's safe while the lease is held, because a later
+-- attempt can't start without this lock.
 local function record_as_holder()
   local running_task = { key = task_key, state = 'running' }
   Task.record_outcome(running_task, outcome)

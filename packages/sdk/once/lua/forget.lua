@@ -20,7 +20,7 @@ local now = Clock.now()
 local task = Task.read(KEYS[1])
 if not task then return { 'newer', now } end
 local forgotten_by = task.forgotten_by or Recent.EMPTY
--- A retried request must not clear a later result.
+-- If this call already cleared the key, the request is a retry. It must not clear a result stored since.
 if Recent.has(forgotten_by, call_id) then return { 'forgotten', now } end
 if task.state == 'running' and now < task.deadline then return { 'running', now } end
 if task.state and task.state ~= 'idle' then

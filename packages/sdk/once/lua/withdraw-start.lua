@@ -5,8 +5,8 @@
 -- ARGV  1 the call ID
 -- reply 1
 --
--- Atomic because another attempt could start between the check and the write. The token and round are kept
--- so a delayed request is rejected as stale.
+-- Atomic because another attempt could start between the check and the write. The record keeps its fencing
+-- token and round, so a delayed request for the canceled attempt is rejected as stale.
 local Task = require('runs.task')
 
 local call_id = ARGV[1]

@@ -18,7 +18,7 @@ export interface RequestBudget {
 const FIXED_REQUESTS = 9;
 /** Begin, finish, and record a failure. */
 const REQUESTS_PER_RETRY = 3;
-/** Each of the three shares gets at least four requests, which a wait needs to receive notifications. */
+/** Leaves at least four requests each for waiting, renewals, and retries. A wait needs four to use notifications. */
 const MIN_REQUESTS = FIXED_REQUESTS + 3 * 4;
 const RENEWALS_PER_TTL = 3;
 

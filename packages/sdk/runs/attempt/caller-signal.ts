@@ -2,8 +2,10 @@ import { abortWith, onAbort } from "../../core/abort.ts";
 import { closedLeaseOf, type LeaseState } from "../../core/lease/lease-state.ts";
 
 /**
- * Forwards the `signal` option to a run until stopped. `close()` aborts a lease's signal immediately, so that abort is
- * only forwarded at the close deadline. The lease is kept until then so the run can finish.
+ * Forwards aborts from the `signal` option to a run, until `stop` is called.
+ *
+ * The option may be a lease's signal, which `close()` aborts immediately even though the lease is kept until the close
+ * deadline. That abort is forwarded only at the deadline, so the run has time to finish.
  */
 export function forwardCallerSignal(signal: AbortSignal): { readonly signal: AbortSignal; stop(): void } {
   const controller = new AbortController();

@@ -56,7 +56,8 @@ export async function beginWithAcquire<Reply>(
     mayCancel.resolve(true);
     return acquired;
   } catch (error) {
-    // The store may have started the attempt anyway, which the next call would mistake for a crash.
+    // The store may have started the attempt despite the error. Withdraw it, or the next call would mistake it for a
+    // crash.
     if (wasSent && limitsRequests && hasCode(error, "unavailable")) {
       context.background(
         withdrawWithBackoff(context.clock, plan.ttlMs, withdrawStart).then(mayCancel.resolve),

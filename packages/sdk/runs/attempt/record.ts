@@ -14,8 +14,8 @@ export type EndRecord = Pick<FinishAsk, "state" | "result" | "resultTypes" | "re
 /**
  * Sends one request that records an attempt's outcome.
  *
- * @param beforeRelease - A request that also releases the lease may call this with its reply before the `released`
- * event.
+ * @param beforeRelease - If the request also releases the lease, this may be called with the store's reply before the
+ * `released` event is emitted.
  */
 export type Finish = (
   record: EndRecord,
@@ -98,8 +98,9 @@ export function withdraw(
 const FIRST_DELAY_MS = 1000;
 
 /**
- * Like `withdraw`, for jobs with a small request budget: a Worker gets 50 requests total, and every delivery hits the
- * outage again. Delays double until the lease would have expired. Returns whether the store responded.
+ * Like `withdraw`, but sends fewer requests, for jobs with a small request budget. A Worker gets 50 requests total, and
+ * during an outage every delivery spends some of them here. The delay between tries doubles until the lease would have
+ * expired. Returns whether the store responded.
  */
 export async function withdrawWithBackoff(
   clock: Clock,

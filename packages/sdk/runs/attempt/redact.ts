@@ -1,5 +1,5 @@
-// Errors from HTTP clients and database drivers quote URLs and headers, and every operator can see stored errors. Each
-// pattern runs in linear time, because messages can be any length.
+// Redacts secrets from errors before they're stored, where every operator can see them. Errors from HTTP clients and
+// database drivers quote URLs and headers. Each pattern runs in linear time, because messages can be any length.
 
 const REDACTED = "***";
 
@@ -16,9 +16,10 @@ const SECRETS = [
   /((?:password|pwd|secret|token|signature|(?:api|access|secret)[_-]?key|[?&#](?:code|appid|[\w-]{0,32}(?:key|sig|auth|jwt|pass|session|credential)))=)(?:"[^"]*"|'[^']*'|[^\s&;"]+)/gi,
   // A quoted field in JSON or in an object printed by Node.
   /((?:[{,]\s*|["'])[\w-]{0,32}(?:password|pwd|secret|token|(?:api|access|secret)[_-]?key|authorization|cookie)\\?["']?(?::| =>) ?(\\?["'])).*?(?=(?<!\\)\2(?!\w)|$)/gis,
-  // A header, unless a plain word follows ("Card authorization: declined"). Fetch quotes values with line breaks.
+  // A header value, unless it's a plain word, as in "Card authorization: declined". Also matches a quoted bearer token,
+  // because fetch's errors quote a header value that contains a line break.
   /(\b[Aa]uthorization: ?|\b[Bb]earer |-(?:[Kk]ey|KEY|[Tt]oken|TOKEN|[Ss]ecret): )(?:(?<=uthorization: ?)[A-Za-z-]{1,15} )?(?!(?:[A-Z]?[a-z_]{1,20}|[A-Z_]{1,20})(?![.:]?[\w+/=~-]))(?:(?<="Bearer )[^"]+|[\w+/.=:~-]{6,})/g,
-  // Requires a digit, so a plain word after "Invalid token: " is kept.
+  // A labeled value. It must contain a digit, so that a plain word after "Invalid token: " is kept.
   /((?:password|secret|token|api_?key): )(?=[\w+/.=-]{0,64}\d)[\w+/.=-]{6,}/gi,
   /(\bcookie\W{1,6})[\w.-]{1,64}=[^\s"']*(?: [\w.-]{1,64}=[^\s"']*)*/gi,
   // Drizzle appends the failed query's parameters to its message.

@@ -4,8 +4,8 @@ import type { RunOptions } from "../../core/store/store.ts";
 import type { Plan } from "./plan.ts";
 
 /**
- * Many schedulers only deliver once, so a job retries its start during an outage even if it doesn't wait for other
- * runs.
+ * How long a job retries its start during an outage, even if it doesn't wait for other runs. Many schedulers deliver
+ * only once, so giving up would lose the run.
  */
 export const JOB_START_MS = 10_000;
 /** A job with `attempts: 1` is the least likely to be redelivered, so it retries for 30 seconds total. */

@@ -13,11 +13,14 @@ export type StartRejection = Exclude<BeginReply, { state: "began" }>;
 
 export type Began = StartedAttempt & { readonly state: "began"; readonly previousAt: number | null };
 
-/** One call's `begin` requests. With `isFinal`, a rejection ends the call, so the history records it. */
+/**
+ * Sends one call's `begin` requests. `isFinal` means the call gives up if this request is rejected, so the store
+ * records the rejection in the history.
+ */
 export interface StartRequests {
   /**
-   * Checks the task before acquiring the lock. Otherwise, a duplicate could acquire the lock with nothing to do and
-   * displace another occurrence.
+   * Checks the task before acquiring the lock. Without this check, a duplicate delivery with nothing to do could take
+   * the lock and keep another occurrence from running.
    */
   precheck(): Promise<StartRejection>;
   /** Checks the task while another client holds the lock. `isHeldForTask` means it's held for this exact task. */
@@ -61,7 +64,8 @@ export function createStartRequests(context: TaskContext, plan: Plan): StartRequ
       sendWithoutLease({
         held: false,
         ends: { running: false, busy: false },
-        // A queued call would simply wait out the minimum interval between starts, so enforce it on arrival too.
+        // If the call would queue for the lock, enforce the minimum interval between starts now, as it arrives.
+        // Otherwise, it would just wait out the interval in the queue and then run.
         lockAtLeastForMs: waits.busy ? params.lockAtLeastForMs : 0,
       }),
     getBusyReason: (held, isFinal) => sendWithoutLease({ held, ends: endsIf(isFinal), lockAtLeastForMs: 0 }),
@@ -76,9 +80,11 @@ export function createStartRequests(context: TaskContext, plan: Plan): StartRequ
         const { attempt, previousAt, interrupted = false } = reply;
         return { state: "began", lease, attempt, previousAt, interrupted, finish };
       } catch (error) {
-        // The store may have started the attempt anyway, and it would count even though the function never ran.
+        // The store may have started the attempt despite the error. Withdraw it, or it would count even though the
+        // function never ran.
         withdraw(context, (options) => finish(WITHDRAWN, options));
-        // `close()` also ends the lease, but `lost` would wrongly tell the caller that its function ran.
+        // If the call was aborted, throw that reason. `close()` also ends the lease, and the resulting `lost` error
+        // would wrongly tell the caller that its function ran.
         signal?.throwIfAborted();
         throw error;
       }
@@ -101,7 +107,10 @@ export function leaseOptions({ params, ttlMs, signal }: Plan, retryWindow: RunOp
   };
 }
 
-/** Limits tries after `stale`. A new lease is only stale if the server's clock was set back, and at most twice. */
+/**
+ * Limits how often a call tries again after a `stale` reply. A new lease is stale only if the server's clock was set
+ * back, and that causes at most two `stale` replies.
+ */
 export const MAX_STALE_LEASES = 3;
 
 export function mismatchError({ lockName }: Plan): HoldfastError {

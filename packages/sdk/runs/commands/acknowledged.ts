@@ -10,7 +10,9 @@ export const began: Rule = (reply) => Array.isArray(reply) && reply[0] === "bega
 export const recorded: Rule = (reply, [, , state]) =>
   Array.isArray(reply) && reply[0] === "recorded" && state !== "withdrawn";
 
-/** Matches a retry's reply too, because the first execution may not have reached the replicas. */
+/**
+ * A retried request also gets 1 and also waits for the replicas, because the original write may not have reached them.
+ */
 export const wasFirst: Rule = (reply) => reply === 1;
 
 export const forgotten: Rule = (reply) => Array.isArray(reply) && reply[0] === "forgotten";

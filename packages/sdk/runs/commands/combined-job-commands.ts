@@ -8,9 +8,12 @@ import type { BeginAsk, BeginReply, FinishAsk } from "./task-commands.ts";
 /** One delivery. `id` stays the same across request retries. */
 export type JobCall = Pick<BeginAsk, "task" | "id" | "keepForMs" | "lockAtMostForMs">;
 
-/** A delivery's first request. `ends` only applies if it acquires the lock. */
+/** A delivery's first request. `ends` applies only if the request acquires the lock. */
 export interface ArrivalRequest extends Omit<StoreBeginRequest, "fence" | "round" | "held"> {
-  /** Whether the call would queue for the lock. `lockAtLeastForMs` then applies to its arrival, too. */
+  /**
+   * Whether the call would queue for the lock. If so, `lockAtLeastForMs` is enforced when the call arrives, as well as
+   * when it starts.
+   */
   readonly wouldQueue: boolean;
 }
 

@@ -21,9 +21,9 @@ export function isTaskLock(name: string): boolean {
 }
 
 /**
- * Returns the channel for a `once` key's waiters, without the namespace. It reuses the channel of a latch with the
- * lock's name, since such a latch can't coexist with the lock. The lock service therefore relays it and checks the
- * caller's permission for that name.
+ * Returns the channel for a `once` key's waiters, without the namespace. It's the channel that a latch with the lock's
+ * name would use, which is safe because a latch and a lock can't share a name. Using a latch channel means the lock
+ * service relays its messages and checks the caller's permission for that name.
  */
 export function onceChannel(lockName: string): string {
   return latchChannel(lockName);

@@ -27,7 +27,7 @@ export interface BeginAsk {
   /** Maximum attempts for the task, or 0 for unlimited. */
   readonly attempts: number;
   readonly lockAtMostForMs: number;
-  /** Without a lease, this applies to arrivals: only the first new occurrence within the window can proceed. */
+  /** Without a lease, this limits queuing: only the first new occurrence in the window can proceed. */
   readonly lockAtLeastForMs: number;
   readonly keepForMs: number;
   readonly scheduledAt: number | null;
@@ -177,7 +177,7 @@ export interface JobHistory {
   readonly lastSucceededAt: number | null;
   /** The latest scheduled time that succeeded, or `null` if unknown. Runs with an ID use their start time. */
   readonly succeededUntil?: number | null;
-  /** When a run last failed. A crash is recorded with the run's start time once the next run begins. */
+  /** When a run last failed. A crash is recorded when the next run begins, using the crashed run's start time. */
   readonly lastFailedAt?: number | null;
   /** The last failure's error. A crash preserves any error recorded since the last success. */
   readonly lastError?: string | null;
