@@ -177,7 +177,7 @@ export interface JobHistory {
   readonly lastSucceededAt: number | null;
   /** The latest scheduled time that succeeded, or `null` if unknown. Runs with an ID use their start time. */
   readonly succeededUntil?: number | null;
-  /** When a run last failed. A crash is recorded when the next run begins, using the crashed run's start time. */
+  /** When a run last failed. A crash is recorded when the next run begins, with the crashed run's start time. */
   readonly lastFailedAt?: number | null;
   /** The last failure's error. A crash preserves any error recorded since the last success. */
   readonly lastError?: string | null;
