@@ -50,7 +50,10 @@ function readNames(claimed: unknown, max: readonly string[] = [""]): readonly st
   return claimed.filter((name) => mayPrefix({ prefixes: max }, name));
 }
 
-/** Percent-encoding keeps the delimiter after `{sub}` out of the subject, so users' prefixes never overlap. */
+/**
+ * Replaces `{sub}` with the percent-encoded subject. An encoded subject can't contain the delimiter that follows
+ * `{sub}`, so two users' prefixes never overlap.
+ */
 function filled(template: string, subject: string): string {
   return template.replaceAll("{sub}", () => encodeURIComponent(subject));
 }

@@ -63,7 +63,8 @@ async function verifyPayload(
       try {
         return (await jwtVerify(token, key, options)).payload;
       } catch (refused) {
-        // The signature is valid, but the claims are not.
+        // Try the next key only if the signature didn't match. Other errors mean this key matched but the claims are
+        // invalid.
         if (!(refused instanceof errors.JWSSignatureVerificationFailed)) throw refused;
       }
     }

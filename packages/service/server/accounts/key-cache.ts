@@ -18,7 +18,7 @@ const getCache = /* @__PURE__ */ perService(() => ({
   missing: new BoundedMap<string, number>(MAX_COUNT),
   /** When the leaky bucket will be empty. See `charge`. */
   paidAt: 0,
-  /** Counts local revocations. Reads that started before the latest one may be stale. */
+  /** Counts revocations in this isolate. If it changes during a lookup, the result may be stale and isn't cached. */
   revoked: 0,
 }));
 
@@ -38,7 +38,7 @@ export async function lookUpKey(service: Service, id: string): Promise<KeyRecord
   const refund = seen ? () => {} : charge(cache, now);
   const { revoked } = cache;
   const record = await findKey(service, id).catch((error) => {
-    // The key exists, so this wasn't a guess.
+    // The key exists, although this version can't read it, so don't count the lookup against the unknown-ID limit.
     if (error instanceof Problem && error.code === "newer-format") refund();
     throw error;
   });
@@ -60,7 +60,9 @@ export function forgetKey(service: Service, id: string): void {
   cache.missing.set(id, Date.now() + Math.min(service.options.keyCacheMs, MAX_MISS_MS));
 }
 
-/** A leaky bucket for unknown-ID lookups. Returns a refund function. */
+/**
+ * Counts a lookup against the unknown-ID limit, a leaky bucket. Returns a function that undoes this if the key exists.
+ */
 function charge(cache: { paidAt: number }, now: number): () => void {
   const paidAt = Math.max(cache.paidAt, now);
   if (paidAt - now >= BURST * REFILL_MS)

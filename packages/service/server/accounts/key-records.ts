@@ -9,8 +9,8 @@ import type { Service } from "../instance/service.ts";
 export type KeyRecord = Omit<KeyInfo, "shown"> & { readonly sha256: string };
 /** Stored values aren't validated against limits, which may differ between versions. */
 const keyRecord = keyInfo.omit({ shown: true }).extend({
-  // Unknown scopes from a newer version grant nothing here. They still matter when comparing keys, because callers
-  // can't manage a key with scopes they lack.
+  // Keep scopes that only a newer version knows. They grant nothing here, but a caller who lacks them must not be able
+  // to manage this key.
   scopes: z.array(z.custom<Scope>((scope) => typeof scope === "string")),
   prefixes: z.array(z.string()),
   maxTtlMs: z.int().min(1).optional(),
@@ -50,7 +50,8 @@ export async function removeKeys(
   tenant: string | undefined,
   ids: readonly string[],
 ): Promise<void> {
-  // A full database rejects transactions, so use a pipeline. The first command revokes; the rest only clean up.
+  // Use a pipeline, because a database that's full rejects transactions. That's safe because the first command alone
+  // revokes the keys. The rest only clean up.
   const all = service.redis.pipeline();
   all
     .hdel(recordsKey(service), ...ids)

@@ -66,7 +66,7 @@ export const revokeKey: Handler<"revokeKey"> = async (c, { params: { id } }) => 
   const { service, principal } = c.var;
   await checkCallerAgain(c);
   const record = await findKey(service, id);
-  // An earlier request may have deleted the key but lost the response, so evict it from the cache too.
+  // An earlier request may have deleted the key without getting the database's reply, so it could still be cached.
   if (record === undefined) forgetKey(service, id);
   if (record === undefined || !canManage(principal, record))
     throw new Problem("not-found", "There is no API key with this ID.");
@@ -97,8 +97,9 @@ function tenantFor(c: ServiceContext, named: string | undefined): string | undef
 }
 
 /**
- * A principal can manage any key it could have created. The operator can manage all keys. JWT expiration is ignored,
- * because users keep getting new tokens and could otherwise revoke almost no keys.
+ * A principal can manage any key it could have created, and the operator can manage all keys. A JWT's expiration is
+ * ignored here, because its user keeps getting new tokens. Otherwise the user couldn't revoke any key that outlives the
+ * current token, which is almost every key.
  */
 function canManage(principal: Principal, record: KeyRecord): boolean {
   if (principal.via === "operator" && principal.tenant === undefined) return true;
@@ -142,7 +143,8 @@ export const listKeys: Handler<"keys"> = async (c, { query: { contains = "", cur
   const after = Number(cursor);
   if (!Number.isSafeInteger(after))
     throw unprocessable([{ field: "cursor", detail: "must be the cursor returned with the previous page." }]);
-  // Only the operator's own keys have no tenant, and only the operator can see all keys.
+  // Without a tenant, `allKeys` returns every tenant's keys, which only the operator may see. Other callers without a
+  // tenant only get the keys that have no tenant.
   const context = tenantContext(c);
   const mine = principal.via === "operator" || principal.tenant !== undefined;
   const all = mine ? await allKeys(context) : await keysOfTenant(service, undefined);

@@ -48,15 +48,15 @@ export function checkName(c: ServiceContext, name: string): void {
 }
 
 /**
- * How long a lease can outlive its token. This lets a page renew until the token expires, even with the 150-second
- * leases that earlier versions request.
+ * How long a lease can outlive its token. Earlier client versions request 150-second leases, and this margin lets them
+ * keep renewing until the token expires.
  */
 const MAX_MINUTES_PAST_EXPIRY = 5;
 
 /**
- * Rejects a TTL above `maxTtlMs`. Without `maxTtlMs`, the token's expiration sets the limit, and exceeding it returns
- * 401 so clients fetch a new token. Granting a shorter lease would be unsafe, because it would expire while the holder
- * still relies on it.
+ * Rejects a TTL above `maxTtlMs`. If there's no `maxTtlMs`, rejects a TTL that runs too far past the token's
+ * expiration, with a 401 so the client fetches a new token. The TTL is never shortened to fit, because the lease would
+ * then expire while the holder still relies on it.
  */
 export function checkTtl(c: ServiceContext, ttlMs: number, field = "ttlMs"): void {
   const principal = c.get("principal");

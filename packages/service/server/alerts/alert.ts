@@ -69,7 +69,10 @@ function toPath(name: string): string {
 /** Line breaks, other control characters, bidirectional controls, and unpaired surrogates. */
 const UNPRINTABLE = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
 
-/** Names, errors, and reasons are user input and must not be able to spoof additional alerts. */
+/**
+ * Escapes unprintable characters. Names, errors, and reasons are user input, so a line break in one could fake an
+ * additional alert.
+ */
 function toOneLine(text: string): string {
   return text.replace(UNPRINTABLE, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }

@@ -60,7 +60,7 @@ export async function checkTenant(
     locks ? nextCheckOfLocks(locks, alerts) : 0,
     jobs ? nextCheckOfJobs(jobs) : 0,
     scan.complete ? Infinity : scan.nextAt,
-    // Some losses couldn't be read, so check again regardless of later activity.
+    // 0 means some losses couldn't be read. Make the next check due immediately, even if the history looks quiet.
     historyAt === 0 ? 0 : Infinity,
   );
   const nextAt = Math.min(inventoryAt, historyAt ?? Infinity);
@@ -115,7 +115,7 @@ function nextCheckOfLocks(
 }
 
 function nextCheckOfJobs({ jobs, readAt }: AllJobs): number {
-  // Without jobs, the lock checks are frequent enough.
+  // A tenant without jobs needs no scheduled job read, because its lock checks already run often enough.
   const allAt = jobs.length > 0 ? readAt + JOBS_PACE.alerts() : Infinity;
   return earliest(
     jobs.flatMap(({ checkAt }) => checkAt ?? []),

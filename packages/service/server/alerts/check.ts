@@ -24,7 +24,8 @@ const lastCheck = /* @__PURE__ */ perService((): { at: number } => ({ at: 0 }));
 export function checkSometimes(context: TenantContext, alerts: AlertsOptions): void {
   const last = lastCheck(context.service);
   if (Date.now() - last.at < EVERY_MS || !context.db.hasRequests(MIN_REQUESTS)) return;
-  // Settings may have changed, so check everything on startup. Worker isolates start too often for that.
+  // Check everything on startup, because the settings may have changed. Workers skip this, because their isolates start
+  // too often.
   const isStart = last.at === 0 && getRuntimeKey() !== "workerd";
   last.at = Date.now();
   context.waitUntil(checkAll(context, alerts, isStart));
@@ -49,7 +50,8 @@ async function checkDueTenants(
 ): Promise<void> {
   const signals = await readSignals(own);
   const known = new Map(signals.plans.map((plan) => [plan.tenant, plan]));
-  // `signals.activeAt` covers all tenants, so comparing it with the operator's plan detects any activity.
+  // `signals.activeAt` is the latest activity in any tenant. It's only compared with the operator's plan, which is
+  // enough to get past the early return below. Each tenant's own activity is read after that.
   const mayBeDue = (plan: Plan) =>
     isDue(own, plan, plan.tenant === undefined ? signals.activeAt : 0, signals);
   if (!everything && known.size > 0 && !signals.plans.some(mayBeDue)) return;

@@ -32,7 +32,10 @@ export async function messageFor(
   return { headers: { ...JSON_TYPE, ...headers }, body };
 }
 
-/** Slack rejects messages with more than 50 blocks. A linked alert takes two; the remaining alerts share blocks. */
+/**
+ * Slack rejects messages with more than 50 blocks. The first `MAX_LINKED` alerts take two blocks each, for the text and
+ * a link. The other alerts share the remaining blocks.
+ */
 const MAX_BLOCKS = 50;
 const MAX_LINKED = 15;
 const MAX_SECTION_LENGTH = 3000;

@@ -6,8 +6,8 @@ import { forTenant, sharedKeys, type TenantContext } from "../instance/tenant.ts
 import { NOTE_EVERY_MS } from "../inventory/lock-index.ts";
 
 /**
- * Decides which tenants need a check, using one command. Each check stores when the next is due. Until then, only
- * service activity or a failed job triggers a check, so instances don't duplicate each other's work.
+ * Decides which tenants need an alert check, using one Redis command. Each check stores when the next one is due, so
+ * instances don't duplicate each other's work. Only service activity or a failed job triggers a check before then.
  */
 
 /** Stored by a tenant's latest check. Later versions may add fields. */
@@ -35,18 +35,25 @@ export interface Signals {
 
 const TTL_MS = 86_400_000;
 const REUSED_MS = 1000;
-/** Allows for activity being recorded only once a minute, and for clock skew. */
+/**
+ * Activity this long before a check still counts as new, because activity is only recorded once a minute and clocks can
+ * differ.
+ */
 const ACTIVE_MS = NOTE_EVERY_MS + 10_000;
 
 const latest = /* @__PURE__ */ perService((): { signals?: Signals } => ({}));
 
-/** `/healthz` uses this as its probe, so the alert check that follows needs no extra command. */
+/**
+ * Reads the data that decides which tenants are due. `/healthz` also calls this as its probe. The result is cached
+ * briefly, so the alert check that follows needs no extra command.
+ */
 export async function readSignals(context: TenantContext): Promise<Signals> {
   const known = latest(context.service);
   if (known.signals && Math.abs(Date.now() - known.signals.readAt) < REUSED_MS) return known.signals;
   const expected = new Set([undefined, ...(known.signals?.plans ?? []).map(({ tenant }) => tenant)]);
   const signals = await readForTenants(context, [...expected]);
-  // Read newly discovered tenants' failures now, because an isolate may not survive until the next check.
+  // If the plans list tenants we didn't know about, read again to get their job failures. This can't wait for the next
+  // check, because the isolate may not survive until then.
   const tenants = signals.plans.map(({ tenant }) => tenant);
   known.signals = tenants.every((tenant) => expected.has(tenant))
     ? signals
@@ -91,7 +98,8 @@ export function isDue(
 ): boolean {
   if (plan === undefined || failed.has(plan.tenant) || wasActive(plan, activeAt)) return true;
   const { tenant, checkedAt, nextAt, inventoryAt = nextAt } = plan;
-  // A lease under renewal always looks about to expire, but the instance renewing it knows it's still held.
+  // `nextAt` includes lease expirations, so a lease that keeps being renewed would keep triggering checks. If this
+  // instance served those renewals, it knows the lease is still held and uses `inventoryAt` instead.
   return (isQuiet(forTenant(own, tenant), checkedAt) ? inventoryAt : nextAt) <= Date.now();
 }
 

@@ -50,7 +50,10 @@ export async function sendChanges(
   return new Set((await Promise.all(left)).flat().map(({ check }) => check.tenant));
 }
 
-/** The first instance to claim a subject sends it. Returns the subjects that still have unsent changes. */
+/**
+ * Sends one webhook its changes. Each subject is claimed first, so only one instance sends it. Returns the subjects
+ * that still have unsent changes.
+ */
 async function sendTo(
   own: TenantContext,
   alerts: AlertsOptions,
@@ -123,7 +126,7 @@ async function post({ allowInside = false, resolve }: AlertsOptions, webhook: Al
     method: "POST",
     headers,
     body,
-    // A redirect could lead to any address.
+    // Don't follow redirects, which could lead to any address.
     redirect: "manual",
     signal: AbortSignal.timeout(TIMEOUT_MS),
   });

@@ -8,14 +8,20 @@ import { stopping } from "../locks/delivery.ts";
 
 /** How long a successful probe is cached. Health checks are unauthenticated, and every command is billed. */
 const GOOD_FOR_MS = 1000;
-/** With alerts enabled, the probe reuses the alert check's command and only runs a script this often. */
+/**
+ * The probe normally runs a Lua script. With alerts enabled, it only does so this often, and in between it shares the
+ * alert check's Redis command.
+ */
 const PROVEN_MS = 3_600_000;
 
 /** The probe's timeout is short because health checks time out quickly. */
 const getProbe = /* @__PURE__ */ perService(({ options: { redis, namespace } }) => ({
   locks: createLocks({ store: restStore({ ...redis, timeoutMs: 1500, retry: { retries: 1 } }), namespace }),
   answeredAt: Number.NEGATIVE_INFINITY,
-  /** When a script last succeeded; reset on failure. Worker isolates start too often to run a script on startup. */
+  /**
+   * When the probe's script last succeeded. Reset on failure. On Workers it starts at the current time, because
+   * isolates start too often for each one to run the script.
+   */
   provenAt: getRuntimeKey() === "workerd" ? Date.now() : Number.NEGATIVE_INFINITY,
 }));
 

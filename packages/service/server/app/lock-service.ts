@@ -135,14 +135,14 @@ function allowListedOrigins(): MiddlewareHandler<ServiceEnv> {
     if (listed.length === 0) return next();
     const isListed = (origin: string) =>
       listed.includes(origin) || listed.includes(`${origin.replace(/:\d+$/, "")}:*`);
-    // Lets a page detect HTTP/2, where its tabs don't need to limit their streams.
+    // This header lets a page detect HTTP/2. Over HTTP/2, browser tabs don't need to limit how many streams they open.
     const origin = c.req.header("origin");
     if (origin !== undefined && isListed(origin)) c.res.headers.set("timing-allow-origin", origin);
     // Allow all request headers. Tracing adds many different ones, and none grants permissions.
     return cors({
       origin: (origin) => (isListed(origin) ? origin : undefined),
       allowMethods: ["GET", "HEAD", "POST", "DELETE"],
-      // Retry delays and the reason a key was rejected. Everything else is in the body.
+      // Pages need these headers for retry delays and the reason a key was rejected. Everything else is in the body.
       exposeHeaders: ["Retry-After", "WWW-Authenticate", "RateLimit", "RateLimit-Policy"],
       maxAge: DAY_S,
     })(c, next);

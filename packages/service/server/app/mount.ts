@@ -75,7 +75,7 @@ function mount(app: ServiceApp, route: Route, handler: Handler<never>): void {
     return handler(c, { ...input, body: schema && (await readBody(c.req.raw, schema)) } as never);
   };
   answers.set(`${route.method} ${route.path}`, answer);
-  // A pattern on any parameter would prevent Hono from using its fast router for all routes.
+  // Use plain `:name` parameters. A regex on even one of them would stop Hono from using its fast router for any route.
   app.on(route.method, route.path.replace(/\{(\w+)\}/, ":$1"), (c) => answer(c, c.req.param()));
 }
 
@@ -94,8 +94,9 @@ function givenNames(url: string, inPath: Params): { readonly given: Params; read
 }
 
 /**
- * Handles names whose slashes a proxy decoded, and empty names, which are reported as invalid. The method and path
- * suffix identify the route unambiguously.
+ * Handles requests that matched no route, either because a proxy decoded the slashes in a name or because the name is
+ * empty. The method and path suffix are enough to identify the intended route, which then handles the request. It
+ * rejects an empty name as invalid.
  */
 export async function answerUnknown(c: ServiceContext): Promise<Response> {
   const method = c.req.method === "HEAD" ? "get" : c.req.method.toLowerCase();

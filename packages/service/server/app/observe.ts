@@ -47,7 +47,7 @@ export const observed: MiddlewareHandler<ServiceEnv> = async (c, next) => {
   });
   if (code === "unauthorized" || code === "forbidden" || code === "rate-limited")
     notify(onEvent, { type: "refused", ...requestInfo, ...answer, code, reason });
-  // Rejecting waiters during shutdown is expected.
+  // Report server errors as trouble, except `stopping`, because rejecting waiters during shutdown is expected.
   if (code !== undefined && code !== "stopping" && PROBLEMS[code].status >= 500)
     notify(onEvent, { type: "trouble", during: "request", ...requestInfo, ...answer, code, reason });
 };

@@ -5,9 +5,9 @@ import { announcement } from "./announcements.ts";
 import { increments } from "./counters.ts";
 import { EVENT_FIELD } from "./entries.ts";
 
-// Setting TTLs on every write would cost two extra commands, so each instance only refreshes them periodically. It
-// detects missing keys (after a flush, for example) from Redis's replies. Writes use a pipeline because a script would
-// be billed one more command.
+// Setting TTLs on every write would cost two extra commands, so each instance only refreshes them periodically. If
+// Redis's replies show that a key was missing (after a flush, for example), the TTL is set right away. Writes use a
+// pipeline because a script would be billed as one more command.
 
 type Event = Omit<LockEventBody, "id">;
 type Pipeline = ReturnType<TenantContext["db"]["redis"]["pipeline"]>;
@@ -61,7 +61,7 @@ function addToStream(
   return pipeline;
 }
 
-/** After a failure, we don't know which keys have a TTL, so the next write sets them. */
+/** Sends the pipeline. If it fails, we don't know which keys have a TTL, so the next write sets the TTLs again. */
 async function send(
   { service, keys }: TenantContext,
   pipeline: Pipeline,

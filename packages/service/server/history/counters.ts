@@ -39,7 +39,7 @@ export function increments(
 
 interface Counted {
   readonly total: number;
-  /** Cumulative event count for each bound. `timed` counts all events with a duration. */
+  /** For each of `BOUNDS`, how many events took at most that long. `timed` counts all events with a duration. */
   readonly atMost: readonly number[];
   readonly timed: number;
   readonly sumMs: number;

@@ -16,8 +16,8 @@ export const MAX_DUE = 50;
 export const GRACE_MS = 3000;
 
 /**
- * Finds the expired leases of crashed holders, which nobody reports. The history doesn't record extensions, so an
- * overdue lease may still be held.
+ * Finds the expired leases of crashed holders, which nobody reports. A lease that looks overdue may still be held,
+ * because the history doesn't record extensions, so its lock is inspected first.
  */
 export async function findExpired(
   context: TenantContext,
@@ -31,7 +31,7 @@ export async function findExpired(
   await Promise.all(
     overdue.slice(0, MAX_DUE).map(async ([name, before]) => {
       const ends = await currentEnds(context, name).catch(ignoreUnreadable);
-      // An unreadable lock's leases are unknown. Don't let it block the other locks.
+      // If a lock can't be read, stop tracking its leases so it doesn't block the checks of other locks.
       if (ends === undefined) return void holds.set(name, new Map());
       const after = new Map<string, Hold>();
       const isGone = (hash: string, hold: Hold) => !ends.has(hash) && isOver(hold) && ends.size < MAX_HOLDERS;

@@ -10,9 +10,9 @@ const BEAT_MS = 1000;
 const GONE_MS = 5000;
 
 /**
- * Buffers recent history events for all followers in this instance. One follower subscribes to the database, and one
- * reads from it. Edge runtimes don't let requests share I/O, so followers share only data, and each also polls on its
- * own timer.
+ * Buffers recent history events for all followers (open event streams) in this instance. At any time, one follower
+ * subscribes to the database and one reads from it, on behalf of the rest. Edge runtimes don't let requests share I/O,
+ * so followers share only the buffered data, and each one also polls on its own timer.
  */
 export class Feed {
   readonly #service: Service;
@@ -23,7 +23,10 @@ export class Feed {
   last: string | undefined;
   #hasUnread = false;
   #readAt = Date.now();
-  /** Each subscriber's last heartbeat. A subscriber with delayed timers can be replaced before it leaves. */
+  /**
+   * Each subscriber's last heartbeat. There can be more than one, because a subscriber whose heartbeat is late gets
+   * replaced while it's still subscribed.
+   */
   readonly #listeners = new Map<AbortSignal, number>();
   #readingSince = 0;
   /** Each follower's wake-up callback. */
@@ -65,8 +68,8 @@ export class Feed {
   }
 
   /**
-   * Whether this follower should do the shared read: none is in progress, and there are unread events or the last read
-   * is old.
+   * Whether this follower should read from the database for all followers. It should if it has caught up with the feed,
+   * no read is in progress, and either the database has unread events or the last read is old.
    */
   isDue(last: string, keepAliveMs: number): boolean {
     const now = Date.now();

@@ -130,8 +130,8 @@ export function holderFilter(
 }
 
 /**
- * Sorts oldest first. A crashed holder's expiration is detected late, so it's moved between that lease's grant and the
- * next.
+ * Sorts oldest first. A crashed holder's `expired` event is recorded late, so it's moved back to between that holder's
+ * `acquired` event and the next holder's.
  */
 function inOrder(latestFirst: readonly LockEventBody[]): LockEventBody[] {
   const ordered = latestFirst.filter(({ type }) => type !== "expired").reverse();
@@ -144,7 +144,10 @@ function findPosition(expired: LockEventBody, events: readonly LockEventBody[]):
   const { name, holder, at, fence = Number.POSITIVE_INFINITY } = expired;
   const isGrant = (event: LockEventBody) => event.type === "acquired" && event.name === name;
   const begun = events.findIndex((event) => isGrant(event) && event.holder === holder);
-  /** Finds the next exclusive grant by fencing token, because the database clock may have moved backward. */
+  /**
+   * Whether the event is a later exclusive grant of this lock. Compares fencing tokens instead of times, because the
+   * database clock may have moved backward.
+   */
   const isNext = (event: LockEventBody) =>
     isGrant(event) && event.mode !== "shared" && (event.fence ?? 0) > fence;
   const later = events.findIndex((event, i) => i > begun && (event.at > at || isNext(event)));

@@ -23,7 +23,10 @@ export interface Hold {
 /** Leases by attempt hash. */
 export type Holds = ReadonlyMap<string, Hold>;
 
-/** The end of a lease. Another request or instance may record its grant later. */
+/**
+ * The end of a lease. It can appear in the history before the lease's grant, if another request or instance records the
+ * grant late.
+ */
 export interface Ended {
   readonly holder: string;
   readonly at: number;
@@ -70,7 +73,8 @@ export function heldAfter(
 }
 
 /**
- * Whether `end` belongs to this grant or a later one. The same attempt can acquire another lease after its first ends.
+ * Whether the lease from this grant has already ended. One attempt can acquire several leases in turn, so `end` only
+ * counts if it belongs to this lease or a later one.
  */
 function hasEnded({ at, fence }: LockEventBody, end: Ended | undefined): boolean {
   if (end === undefined) return false;
@@ -81,7 +85,7 @@ function hasEnded({ at, fence }: LockEventBody, end: Ended | undefined): boolean
 const LATE_MS = 60_000;
 const MAX_EARLY = 500;
 
-/** Returns the lease ends whose grants may still arrive. */
+/** Returns the recent lease ends whose `acquired` event hasn't been seen yet and may still be recorded. */
 export function earlyEnds(ended: ReadonlyMap<string, Ended>): Ended[] {
   const now = Date.now();
   return [...ended.values()].filter(({ at, wasOpen }) => !wasOpen && now - at < LATE_MS).slice(-MAX_EARLY);

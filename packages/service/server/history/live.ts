@@ -157,7 +157,8 @@ export async function follow(following: Following): Promise<ReadableStream<Uint8
         wakeUp = new AbortController();
       }
     }
-    // Without an ID, a client whose filter matched nothing would miss events while reconnecting.
+    // Send the last ID before closing. A client whose filter matched nothing would otherwise have no ID to resume from,
+    // and would miss events while reconnecting.
     if (!ending.aborted) yield `id: ${last}\n\n`;
   }
 }

@@ -44,7 +44,7 @@ async function processSteps(context: TenantContext, steps: number): Promise<bool
 /** Processes as many new events as the request budget allows. Returns whether more remain. */
 export async function processHistory(context: TenantContext): Promise<boolean> {
   const more = await processSteps(context, Number.POSITIVE_INFINITY);
-  // Let the next request continue, so processing doesn't fall behind a busy history.
+  // Reset the timer so the next request continues processing. Otherwise processing could fall behind a busy history.
   if (more) lastChecks(context.service).set(context.tenant ?? "", 0);
   return more;
 }

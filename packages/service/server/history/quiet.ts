@@ -4,24 +4,28 @@ import { GRACE_MS } from "./expiries.ts";
 import type { Holds } from "./holds.ts";
 import { withServedRenewals } from "./renewals.ts";
 
-// An editor's lease can be renewed for hours without adding history events. The instance serving those renewals can
-// skip the database and trust its last read until another kind of request arrives or a lease expires.
+// A lease can be renewed for hours without adding history events, such as while someone edits a document. The instance
+// serving those renewals doesn't need to keep checking the history. It trusts its last read until a request other than
+// a renewal arrives or a lease expires.
 
 /** What a step found when the history had no new events. */
 export interface Reading {
   readonly at: number;
-  /** Leases on the locks that were due. */
+  /** Leases on the locks whose stored expiration had passed. */
   readonly due: ReadonlyMap<string, Holds>;
   /** Earliest expiration among the other locks. */
   readonly nextDueAt: number;
 }
 
 /**
- * How long a reading is trusted. Each instance processes its own events, so only a dead instance's events wait this
- * long.
+ * How long a reading is trusted. Events that other instances add in the meantime normally aren't delayed, because each
+ * instance processes its own. They only wait this long if that instance dies.
  */
 const TRUSTED_MS = 300_000;
-/** How stale a stored expiration can be. Rewriting it also refreshes its keys' TTL. */
+/**
+ * How far in the past a renewed lease's stored expiration can be before history processing must rewrite it. Rewriting
+ * it also refreshes the TTL of the Redis keys that store it.
+ */
 const MAX_BEHIND_MS = 1_800_000;
 
 const readings = /* @__PURE__ */ mapPerService<Reading>(1000);
@@ -47,7 +51,7 @@ export function isQuiet(context: TenantContext, since = 0): boolean {
   const { service, tenant = "" } = context;
   const reading = readings(service).get(tenant);
   const now = Date.now();
-  // Events are written after the response.
+  // A request's events are written after its response, so a reading taken within `GRACE_MS` may have missed them.
   const writtenAt = (activeAt(service).get(tenant) ?? 0) + GRACE_MS;
   if (reading === undefined || reading.at < Math.max(since, writtenAt)) return false;
   if (Math.abs(now - reading.at) >= TRUSTED_MS || reading.nextDueAt <= now - GRACE_MS) return false;

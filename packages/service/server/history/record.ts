@@ -10,7 +10,10 @@ export interface Recorded extends Omit<NewEvent, "at" | "actor" | "actorLabel" |
   readonly attempt?: string | undefined;
 }
 
-/** Assumed maximum clock skew, small enough to distinguish new grants from old ones. */
+/**
+ * Assumed maximum skew between the service's and database's clocks. A grant that predates its request by more than this
+ * is treated as the result of a retried acquire.
+ */
 const CLOCKS_AGREE_MS = 1000;
 /** A longer hold means the caller sent a made-up fencing token. */
 const MAX_HOLD_MS = 30 * 86_400_000;

@@ -62,7 +62,8 @@ export async function withStoredRenewal(
 }
 
 function renewed(hold: Hold, { at = 0, expiresAt = 0 }: Partial<Renewal> = {}): Hold {
-  // The renewal may belong to the attempt's earlier lease. A fencing token is the grant time in microseconds.
+  // Ignore a renewal from before this lease was granted, because it belongs to an earlier lease of the same attempt.
+  // The fencing token is the grant time in microseconds.
   const isOfThisLease = at * 1000 >= (hold.fence ?? 0);
   return isOfThisLease && expiresAt > hold.expiresAt ? { ...hold, expiresAt } : hold;
 }

@@ -56,7 +56,7 @@ async function withoutKnownLosses(
   const pipeline = context.db.redis.pipeline();
   for (const { holder, name } of losses)
     pipeline.set(`${prefix}:${holder}:${name}`, "1", { nx: true, px: LOSS_KNOWN_MS });
-  // If the database doesn't respond, `onEvent` still gets the event.
+  // If the database doesn't respond, treat every loss as new, so `onEvent` still receives it.
   const answers = await pipeline.exec<(string | null)[]>().catch(() => losses.map(() => "OK"));
   const known = new Set(losses.filter((_, i) => answers[i] === null));
   return events.filter((event) => !known.has(event));
@@ -101,6 +101,6 @@ async function writeTogether(context: TenantContext, events: readonly NewEvent[]
       await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
   }
   unwritten.writingSince = 0;
-  // Otherwise these events would wait for the next request, which may not come soon.
+  // Write all remaining events at once. Otherwise they'd wait for the next request, which may not come soon.
   await Promise.all(inParts(unwritten.events.splice(0), MAX_AT_ONCE).map((rest) => write(context, rest)));
 }

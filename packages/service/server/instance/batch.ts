@@ -14,8 +14,8 @@ const MAX_ARGUMENTS = 20_000;
 const MAX_WAIT_MS = 1000;
 
 /**
- * One HTTP request's database access for lists, metrics, history, and alerts. Commands issued together share a database
- * request, so reading 1,000 tenants takes about as many requests as reading one.
+ * Batches the database commands of one incoming request, for lists, metrics, history, and alerts. Commands issued
+ * together are sent in one round trip, so reading 1,000 tenants takes about as many round trips as reading one.
  */
 export class Batch {
   readonly redis: RedisClient;
@@ -33,7 +33,7 @@ export class Batch {
     ];
   }
 
-  /** Resumable work checks this before each step. */
+  /** Whether the budget allows `count` more database requests. Resumable work checks this before each step. */
   hasRequests(count: number): boolean {
     return this.#requests + count <= MAX_REQUESTS;
   }

@@ -38,7 +38,10 @@ export class RedisClient extends Redis {
   }
 }
 
-/** Converts request failures to problems here, where we still know what was sent and needs redacting. */
+/**
+ * Converts failed database requests to `Problem` errors. This happens here because redacting the error message requires
+ * knowing what was sent.
+ */
 function explainFailures(client: Requester, { url = "", token }: Address): void {
   const send = client.request.bind(client);
   client.request = <Result>(request: UpstashRequest) =>

@@ -10,7 +10,7 @@ export const MIN_REQUEST_MS = 3000;
 export const ROUND_TRIP_MS = 1000;
 /** Maximum time to keep retrying a cancellation. */
 export const MAX_CANCEL_MS = 300_000;
-/** How many attempts fit in a lease's duration, unless round trips take longer. */
+/** The total timeout is split across this many tries. Each try still gets at least `ROUND_TRIP_MS`. */
 const TRIES_PER_LEASE = 3;
 
 export function timeLimits(lastsMs: number = MAX_REQUEST_MS): RunOptions {
