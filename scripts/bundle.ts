@@ -45,7 +45,7 @@ export async function bundledSize(
     cwd: dirname(import.meta.dirname),
     // The paths in tsconfig.json would resolve the package to its sources instead of its build.
     tsconfig: false,
-    // The bundler omits unresolved imports, which would make them look free.
+    // Fail on unresolved imports. The bundler would omit them, so they'd seem to add no bytes.
     logLevel: "warn",
     onLog: (_, log, report) => log.code === "UNRESOLVED_IMPORT" && report("error", log),
   } satisfies InputOptions;

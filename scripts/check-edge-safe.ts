@@ -109,11 +109,12 @@ async function importWork(files: string[]): Promise<string[]> {
     treeshake: {
       moduleSideEffects: (_id, isExternal) => !isExternal,
       manualPureFunctions: SCHEMA_MAKERS,
-      // `Date.now` and `Symbol.hasInstance` are read, not called.
+      // Merely reading a property, such as `Date.now` or `Symbol.hasInstance`, doesn't count as work.
       propertyReadSideEffects: false,
     },
   });
-  // Declarations have no side effects. Other packages are checked separately.
+  // Skip declarations, which have no side effects. That includes imports, because other packages are checked
+  // separately.
   const work = parseSync("code.js", code).program.body.filter(
     ({ type }) => !/^(Import|Export|Class|Function)\w*Declaration$/.test(type),
   );

@@ -6,21 +6,23 @@ import { bundledSize } from "./bundle.ts";
 
 // `npm run check:size` measures what each import adds to an app, minified and gzipped.
 
-/** Fixed limits that don't track actual sizes. A change that would exceed one must remove something else. */
+/** Fixed limits that aren't adjusted as sizes change. A change that would exceed one must remove something else. */
 const CEILINGS = {
   '{ isFirst } from "holdfast/first"': 16_000,
   '{ createLocks } from "holdfast"': 62_000,
   '{ createOnce } from "holdfast/once"': 65_000,
   '{ cloudflareCron } from "holdfast/cron/platforms"': 90_000,
   '{ createClient } from "holdfast/client"': 41_000,
-  // These send no script, so they must not include the 17 kB of job scripts.
+  // These imports never send a Lua script, so their bundles must not include the 17 kB of job scripts.
   '{ fromVercel } from "holdfast/cron/platforms"': 18_000,
   '{ jobStatus, missedTimes } from "holdfast/cron"': 18_000,
   '{ createCronOver } from "holdfast/cron"': 37_000,
 };
 const MAX_DASHBOARD_BYTES = 80_000;
 const PAGE = "docs/concepts/costs.md";
-/** The page states this tolerance, so small changes don't require editing it. */
+/**
+ * How far the sizes in `PAGE` can be off. The page states this tolerance, so small changes don't require editing it.
+ */
 const PAGE_TOLERANCE = 0.05;
 
 function check(what: string, size: number, max: number): void {

@@ -12,7 +12,8 @@ const DASHBOARD = ".wrangler/dashboard";
 const TSCONFIG = ".wrangler/tsconfig.json";
 
 watchScripts();
-// Wrangler needs the pages at startup, and a watch build doesn't wait for them.
+// Build the dashboard once, then start watching. Wrangler needs the pages at startup, and a watch build returns before
+// they're written.
 for (const watch of [null, {}])
   await build({
     configFile: join(PACKAGES, "service/dashboard/vite.config.ts"),

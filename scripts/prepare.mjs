@@ -2,7 +2,7 @@
 // only Node 20 and npm may be available.
 import { install } from "./workspace.mjs";
 
-// Our own installs defer the build until a task needs it.
+// `install` in workspace.mjs sets this variable to defer the build until a task needs it.
 if (process.env.HOLDFAST_BUILD !== "later") {
   install("build");
   const { register } = await import("tsx/esm/api");

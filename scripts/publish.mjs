@@ -13,7 +13,7 @@ const manifest = JSON.parse(read("package.json"));
 const USAGE = `Run: node scripts/publish.mjs v${manifest.version} https://github.com/OWNER/NAME`;
 const [tag = "", address = "", ...forNpm] = argv.slice(2);
 
-// The `prepublishOnly` script. Versions can't be republished, so broken links would stay on npm.
+// The `prepublishOnly` script runs this check. A version can't be republished, so broken links would stay on npm.
 if (tag === "--check") {
   if (!manifest.repository) refuse("The repository URL is required for the README's links on npm.");
   exit();
@@ -53,7 +53,7 @@ function publish() {
   const channel = /^[\d.]+-/.test(manifest.version) ? ["--tag", "next"] : [];
   // Provenance requires the workflow's identity, which other machines don't have.
   const signed = env.ACTIONS_ID_TOKEN_REQUEST_URL ? ["--provenance"] : [];
-  // Without scripts, npm would publish the package without building it.
+  // Force lifecycle scripts on. If they were disabled, npm would publish the package without building it.
   const args = ["publish", "--access", "public", "--ignore-scripts=false", ...channel, ...signed, ...forNpm];
   return (
     spawnSync("npm", args, { cwd: ROOT, stdio: "inherit", shell: process.platform === "win32" }).status ?? 1

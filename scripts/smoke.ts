@@ -68,7 +68,8 @@ const CHECKS: Record<string, (scene: Scene) => Promise<void>> = {
   "a waiter gets the lock when it is released": async (scene) => {
     const before = held(scene);
     const waiting = scene.client.acquire(scene.name, { ttlMs: TTL_MS, waitMs: TTL_MS });
-    // If the acquire request arrives late, the lock is already free and the result is the same.
+    // Give the waiter time to join the queue. If it arrives after the release instead, the lock is free and the check
+    // still passes.
     await sleep(HEAD_START_MS);
     await before.release();
     scene.lease = await waiting;

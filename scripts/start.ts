@@ -32,12 +32,13 @@ async function main(): Promise<number> {
 /** @returns the exit code, once all child processes have exited. */
 async function start({ gatewayPort, workerPort, once }: StartOptions, ending: AbortSignal): Promise<number> {
   print("Starting the gateway and the lock service …");
-  // The built gateway can start its database on any Node version.
+  // Import the built gateway instead of its source, because the build can start its database on any Node version.
   const { startGateway }: typeof Gateway = await import(new URL("../dist/gateway.js", import.meta.url).href);
   const gateway = await startGateway({ host: HOST, port: gatewayPort, tokens: TOKEN });
   await using _gateway = { [Symbol.asyncDispose]: () => gateway.close() };
   ending.throwIfAborted();
-  // The service exits with this process. A graceful shutdown would wait for a database that Ctrl-C already stopped.
+  // The service is never closed; it exits with this process. A graceful shutdown would wait for a database that Ctrl-C
+  // already stopped.
   const service = await startService(workerPort, gateway.url, TOKEN);
   const addresses = { gatewayUrl: gateway.url, workerUrl: service.url, token: TOKEN };
   print(`

@@ -9,7 +9,10 @@ import { fileURLToPath } from "node:url";
 export const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const { packageManager } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
 
-/** The package's libraries and the tools that build it on Node 20 or later: a tenth of the workspace. */
+/**
+ * pnpm flags that install only the package's libraries and the tools that build it on Node 20 or later. That's a tenth
+ * of the full install.
+ */
 const FOR_BUILD = ["--prod", "--filter=./packages/*", "--filter=./scripts", "--config.node-version=20.19.0"];
 
 // The workspace installs its own Node, pnpm, and possibly Redis here.

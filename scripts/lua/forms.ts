@@ -1,8 +1,9 @@
 import luaparse, { type Expression, type Node, type Statement } from "luaparse";
 import { rangeOf } from "./names.ts";
 
-// `Form.decode` and `Form.encode` (lib/form.lua) loop over a form's fields, and scripts would rebuild every form on
-// each run. To avoid that, each form is compiled into two equivalent functions without loops.
+// A form is a Lua table that lists the fields of a delimited string. `Form.decode` and `Form.encode` (lib/form.lua)
+// loop over those fields, and scripts would rebuild every form on each run. To avoid both costs, each form is compiled
+// into two equivalent functions without loops.
 
 interface Field {
   readonly name: string;

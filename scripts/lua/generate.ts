@@ -13,8 +13,9 @@ const HEADER = "// Generated from ../lua/**/*.lua before each build and test run
 const IS_LINKED = "VITEST_LUA_IS_LINKED";
 
 /**
- * In a folder with no config, Vitest doesn't link the Lua, so tests would run against stale scripts. This check is
- * marked pure so bundlers drop it; `pnpm check:edge` fails if they don't.
+ * Generated code that throws if Vitest runs without linking the Lua. That happens in a folder with no Vitest config,
+ * and tests would then use stale scripts. The code is marked pure so bundlers drop it; `pnpm check:edge` fails if they
+ * don't.
  */
 const REFUSE_STALE_LUA = `
 /* @__PURE__ */ (() => {
@@ -26,7 +27,7 @@ const REFUSE_STALE_LUA = `
 
 /** Names the replica acknowledgment rule, defined in `commands/acknowledged.ts` in `core` or `runs`. */
 const ACKNOWLEDGED = /^--@acknowledged (\w+)$/m;
-/** The script uses keys that are not in KEYS. */
+/** Marks a script that uses keys that aren't in KEYS. */
 const PLAIN = /^--@plain$/m;
 
 interface Linked {
@@ -47,8 +48,8 @@ export function writeScripts(): string[] {
 }
 
 /**
- * Returns the generated files by path. Each folder gets one for its scripts and one for its Lua module pieces, so a
- * bundle includes each piece only once.
+ * Returns the generated files by path. Each folder gets two: one for its scripts, and one for the pieces of its Lua
+ * modules. Scripts share those pieces, so a bundle includes each only once.
  */
 export function generate(read: ReadFile = readFile): Map<string, string> {
   const link = createLinker(read);

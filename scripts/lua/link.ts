@@ -51,7 +51,8 @@ export function createLinker(read: ReadFile): (script: string) => Part[] {
   function resolve(reference: Reference, { path, line }: Origin) {
     const field = fields.get(keyOf(reference));
     if (field && reference.name !== undefined) return field;
-    // A module's table only contains its constructor's fields, such as the numbers in limits.lua.
+    // Fall back to the module's own table. It holds only the fields written in its constructor, such as the numbers in
+    // limits.lua.
     const table = fields.get(keyOf({ module: reference.module, name: undefined, isMember: false }));
     if (table && !isEmptyTable(table.definition))
       return reference.name ? { ...table, text: `${table.text}.${reference.name}` } : table;
@@ -62,7 +63,8 @@ export function createLinker(read: ReadFile): (script: string) => Part[] {
   function expand(word: Word): Word[] {
     const value = typeof word.text === "string" ? undefined : inPlace.get(keyOf(word.text));
     if (!value) return [word];
-    // Lua would parse a statement starting with "(" as part of the previous one.
+    // If the inlined value starts a call statement, assign the result to a dummy local. Otherwise Lua would parse the
+    // leading "(" as part of the previous statement.
     const opening = word.beginsCall ? `local ${TABLE}${TABLE}=(` : "(";
     if (value.kind === "constant") return [{ ...word, text: `${opening}${value.words[0]?.text})` }];
     return [{ ...word, text: opening }, ...value.words.flatMap(expand), { ...word, text: ")" }];
@@ -113,7 +115,7 @@ function valuesInPlace(definitions: readonly Statement[], ofScripts: readonly St
   for (const { defines, value } of definitions) {
     if (!value || !defines[0]) continue;
     const key = keyOf(defines[0]);
-    // The definition itself counts as one mention.
+    // Inline constants and functions that are used once. That's two mentions, because the definition counts as one.
     if (value.kind === "constant" || mentions.get(key) === 2) values.set(key, value);
   }
   return values;

@@ -29,7 +29,7 @@ export interface LuaFile {
 
 const OPTIONS = { luaVersion: "5.1", comments: false, ranges: true } as const;
 
-/** Cached by path and source, because each mutant changes one file but rebuilds every script. */
+/** Parsed files by path and source. Mutation tests rebuild every script for each mutant but change only one file. */
 const parsed = new Map<string, LuaFile>();
 
 /** @param module - The module name, if the file is a module. */

@@ -14,8 +14,8 @@ export const camelCase = (name: string) =>
 const prefixOf = (part: Part) => part.defines?.module.split(".")[0];
 
 /**
- * Merges parts that are adjacent in every script that uses either, because each piece reference adds to the bundle
- * size. Returns a function that converts a script to pieces.
+ * Merges two parts into one piece if they always appear next to each other, because each reference to a piece adds to
+ * the bundle size. Returns a function that converts a script to pieces.
  */
 export function joinParts(scripts: readonly (readonly Part[])[]): (script: readonly Part[]) => Piece[] {
   const before = new Map<Part, Set<Part | undefined>>();

@@ -79,7 +79,8 @@ async function pack(name: string, paths: Readonly<Record<string, string>>): Prom
       ? `./${file}.js`
       : { import: `./${file}.js`, require: `./${file}.cjs` };
   }
-  // The old docs showed both `@holdfast/dashboard/site/…` and `dist/site`. Exports can't point to another package.
+  // Copy the site's files, because `exports` can't point into another package. Support both paths that the old docs
+  // showed: `@holdfast/dashboard/site/…` and `dist/site`.
   if (name === "dashboard") {
     cpSync(join(ROOT, "dist/site"), join(folder, "dist/site"), { recursive: true });
     exports["./site/*"] = "./dist/site/*";

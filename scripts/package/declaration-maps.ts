@@ -19,7 +19,8 @@ export function declarationMaps(declared: string): Plugin {
       for (const file of Object.values(files)) {
         if (file.type !== "asset" || !file.fileName.endsWith(".map")) continue;
         const map = JSON.parse(String(file.source));
-        // The bundler maps a declaration's start to the previous file, which TypeScript 7 would open instead.
+        // Drop the mappings at column 0. The bundler maps a declaration's start to the previous source file, so
+        // TypeScript 7 would open the wrong file.
         const lines = decode(map.mappings).map((line) => line.filter(([column]) => column > 0));
         file.source = JSON.stringify({ ...map, mappings: encode(lines) });
       }

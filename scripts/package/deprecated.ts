@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseSync } from "rolldown/utils";
 
-// A deprecated name is often an alias for something current, so its tag is on the export. The declaration bundler drops
-// those comments, and editors would then suggest the old name like any other.
+// Restores `@deprecated` tags that the declaration bundler drops. A deprecated name is often an alias, so its tag is on
+// the export, and the bundler drops comments there. Without the tag, editors would suggest the old name like any other.
 
 /** `@deprecated` messages by export name. */
 export type Deprecations = ReadonlyMap<string, string>;
@@ -42,7 +42,7 @@ function readDeprecations(file: string): Deprecations {
       note(nameOf(specifier.exported), adviceAbove(specifier) ?? adviceAbove(node) ?? original);
     }
     const { declaration } = node;
-    // For overloaded functions, usually only one signature is deprecated.
+    // Skip overload signatures. Usually only one of them is deprecated, not the whole function.
     if (!declaration || declaration.type === "TSDeclareFunction") continue;
     for (const part of declaration.type === "VariableDeclaration" ? declaration.declarations : [declaration])
       if (part.id?.type === "Identifier") note(part.id.name, adviceAbove(node));
@@ -54,8 +54,9 @@ function readDeprecations(file: string): Deprecations {
 const TYPE_NAME = /^[A-Z].*[a-z]/;
 
 /**
- * Adds the tags to an entry point's bundled declarations. Editors strike through a tagged export but only sort it last
- * if its declaration is tagged, so each function and constant gets its own declaration.
+ * Adds `@deprecated` tags to an entry point's bundled declarations. Tagging the export makes editors strike the name
+ * through, but they only sort it last if its declaration is tagged too. So each deprecated function and constant also
+ * gets its own tagged declaration.
  */
 export function markDeprecated(declarations: string, deprecations: Deprecations): string {
   const specifiers = parseSync("entry.d.ts", declarations).program.body.flatMap((node) =>

@@ -63,7 +63,7 @@ export const PROGRAMS: Readonly<Record<string, string>> = {
 /** Libraries that users install themselves and share with the package. All others are bundled. */
 export const USERS_OWN = ["@opentelemetry/api", "hono", "ioredis", "react", "redis", "vitest", "zod"];
 
-/** Like `USERS_OWN`, but for the executables, whose users haven't installed anything else. */
+/** Replaces `USERS_OWN` when bundling the executables, whose users haven't installed anything else. */
 export const USERS_OWN_WITH_PROGRAMS = ["ioredis", "vitest"];
 
 /** An entry point's path in `dist`, without the extension. Its types share this path. */

@@ -13,8 +13,8 @@ export function withInstallFromNpm(page) {
 }
 
 /**
- * Registries show the README without the files it links to. Links point to the tag so they match the version and keep
- * working when pages move.
+ * Makes the README's links absolute, because registries show it without the files it links to. Links point to the Git
+ * tag, so they match the version and keep working when pages move.
  *
  * @param {string} readme
  * @param {string} repository

@@ -31,7 +31,7 @@ export function installFromConda(server: string, home: string): string {
   return join(folder, "bin");
 }
 
-/** A package's `conda-meta` entry is written after all its files. */
+/** Whether the install finished. Conda writes a package's `conda-meta` entry after all its files. */
 function isComplete(folder: string, server: string): boolean {
   try {
     return readdirSync(join(folder, "conda-meta")).some((file) => file.startsWith(server.replace("=", "-")));

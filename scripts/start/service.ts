@@ -30,7 +30,7 @@ export async function startService(port: number, gatewayUrl: string, token: stri
 export interface StartOptions {
   readonly gatewayPort: number;
   readonly workerPort: number;
-  /** Exit after the contest, with code 0 if its result was correct. */
+  /** Exit after the lock contention demo, with code 0 if it passed. */
   readonly once: boolean;
 }
 

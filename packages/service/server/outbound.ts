@@ -1,10 +1,13 @@
 import { systemClock } from "@holdfast/sdk";
 import { cloudflareError, networkFailure, raceTimeout, withExplanation } from "@holdfast/sdk/internal";
 
-// Describes failures of the service's own requests. The text never includes the URL or quotes a response body. It's
-// logged in full, and `Problem` removes the platform's explanation before a caller sees it.
+// Describes failures of the service's outgoing requests. A description never includes the URL or quotes a response
+// body. It may include the platform's error text, which is logged but which `Problem` removes before a caller sees it.
 
-/** The service has no `fetch` option, so it can't use a service binding. */
+/**
+ * Advice for when Cloudflare blocks a request to a Worker in the same zone. It doesn't suggest a service binding,
+ * because the service has no `fetch` option to use one with.
+ */
 const SAME_ZONE_FIX = "add global_fetch_strictly_public to the lock service's compatibility_flags";
 
 /** Cloudflare's error pages are smaller than this and arrive with their headers. */
@@ -26,7 +29,7 @@ export function describeFetchError(error: unknown, url: string, token = "", body
   return networkFailure(error, { url, token, body }).text ?? "";
 }
 
-/** Limits size and time, because the body may never end. */
+/** Reads the start of a body, limited by size and time because the body may never end. */
 async function readStart(body: ReadableStream<Uint8Array>): Promise<string> {
   const reader = body.getReader();
   const decoder = new TextDecoder();

@@ -219,7 +219,7 @@ export interface Caller {
   expectUntold(...secrets: string[]): void;
 }
 
-/** Shared, because log lines can't be attributed to individual callers. */
+/** All callers share this list, because a log line can't be attributed to one caller. */
 const logged: string[] = [];
 
 export function callerOf(options: LockServiceOptions): Caller {

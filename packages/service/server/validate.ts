@@ -72,7 +72,7 @@ function fieldErrors(
     });
   const nearest = issue.code === "invalid_union" ? nearestForm(issue.errors) : undefined;
   if (nearest) return nearest.flatMap((inner) => fieldErrors(inner, whole, path));
-  // Query parameters are strings, so don't report an invalid number as "NaN".
+  // A non-numeric query parameter is coerced to NaN. Replace zod's "received NaN", since the caller never sent that.
   const isNumber = issue.code !== "invalid_type" || !issue.message.endsWith("received NaN");
   const field = path.length > 0 ? path.join(".") : whole;
   return [{ field, detail: isNumber ? `${issue.message}.` : "must be a number." }];

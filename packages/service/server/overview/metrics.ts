@@ -29,7 +29,7 @@ export async function metrics(c: ServiceContext): Promise<Response> {
   );
   const [gauges] = await Promise.all([
     Promise.all(all.map((context) => readGauges(context, principal, scan))),
-    // If a tenant's only holder crashed, no request will arrive to record the expiration.
+    // Record expired leases now. If a tenant's only holder crashed, no other request will arrive to do it.
     Promise.all(active.map(catchUp)),
   ]);
   // Counters aggregate all locks, so they can't be filtered for a prefix-restricted key.

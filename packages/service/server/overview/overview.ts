@@ -39,7 +39,8 @@ interface Counted {
 
 async function countedBefore(context: TenantContext, moments: readonly number[]): Promise<Counted> {
   const [found, { since, firstAt }] = await Promise.all([minutesAt(context, moments), readPosition(context)]);
-  // The latest minutes are missing while a long history is first being processed.
+  // `firstAt` is set during the initial pass over a long history. Until that pass ends, the latest minutes are missing,
+  // so report the statistics as incomplete.
   return { found, since: firstAt > 0 ? Number.POSITIVE_INFINITY : since };
 }
 

@@ -46,7 +46,7 @@ export function optionsFromVariables(env: ServiceVariables): LockServiceOptions 
   return options;
 }
 
-/** Edge runtimes pass the same `env` object to every request. */
+/** Options cached by `env` object, since edge runtimes pass the same one to every request. */
 const known = /* @__PURE__ */ new WeakMap<ServiceVariables, LockServiceOptions>();
 
 function readAll(env: ServiceVariables): LockServiceOptions {
