@@ -141,7 +141,7 @@ export function createGuard(options: GuardOptions = {}): Guard {
       return fence === own ? { outcome: "read", fence, value } : { outcome: "stale", fence };
     },
     async set(key, value, options) {
-      // `options` may be a lease, whose `ttlMs` must not become the value's TTL.
+      // `options` may be a lease. Leases have no `ttlMs` property, so the value then doesn't expire.
       const { ttlMs } = { ...checkKnown(options, ["fence", "ttlMs", "signal"], "guarded write option") };
       if (typeof value !== "string") throw invalid("a guarded value must be a string.");
       if (ttlMs !== undefined) checkMs("ttlMs", ttlMs, 1, 365 * DAY_MS);

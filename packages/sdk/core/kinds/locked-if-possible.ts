@@ -118,7 +118,7 @@ async function requestUnlessDown<T>(
     const retryWindow: RetryWindow = {
       budgetMs: limitMs,
       attemptMs: limitMs,
-      // Unset, or the store would split `limitMs` among retries, leaving each too short for a slow response.
+      // If this were set, the store would split `limitMs` among retries, leaving each too short for a slow response.
       patienceMs: undefined,
       onRetry: () => (wasRetried = true),
       onBusy: () => (hasResponded = true),
@@ -152,7 +152,7 @@ async function requestUnlessDown<T>(
       // a non-waiting call before failing open.
       const probe = await tryWithin(answerWithinMs, { ...reusable, waitMs: 0 }, NO_RETRIES).catch(
         (thrown) => {
-          // A `timeout` from the probe means the lock is held. Throw the first call's `refused` error, as `request`
+          // A `timeout` from the probe means the lock is held. Throw the original `refused` error, as `request`
           // would, because it explains why the caller can't wait for the lock.
           throw !hasRun && hasCode(thrown, "timeout") ? error : thrown;
         },

@@ -53,9 +53,7 @@ interface Request {
 }
 
 export const MAX_BATCH_NAMES = 100;
-/**
- * Multiplies the batch size after a failure, in case the batch was too large or one of its locks caused the failure.
- */
+/** After a failure, batches shrink to this fraction, in case the batch's size or one of its locks was the cause. */
 const SHRINK_FACTOR = 1 / 10;
 /** Maximum concurrent requests while the store is responding. After a failure, the limit is one. */
 const MAX_REQUESTS = 8;

@@ -37,7 +37,7 @@ export function closedLeaseOf(signal: AbortSignal): LeaseState | undefined {
  * requests: `extend.ts`, `convert.ts`, and `release.ts` send them and record the responses here.
  */
 export class LeaseState {
-  /** Set once the lease is serialized to JSON, so another process may rely on it. Unrelated to `handover.lua`. */
+  /** Set once the lease is serialized to JSON. Another process may then rely on it. Unrelated to `handover.lua`. */
   isHandedOver = false;
   /**
    * False for an adopted read/write lease until the store responds, because it may have been converted since
@@ -54,7 +54,7 @@ export class LeaseState {
    * Positive while a callback is running under the lease or its result is being stored. `close()` waits for this work.
    */
   openWork = 0;
-  /** Set while a callback runs whose result will be stored. `close()` then waits for it before aborting the signal. */
+  /** Set while running a callback whose result will be stored. `close()` lets it finish before aborting the signal. */
   storesResult = false;
   /**
    * Abort functions for the `once` calls and jobs that use this lease's signal. When `close()` aborts the signal, they

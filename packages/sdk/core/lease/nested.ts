@@ -57,7 +57,7 @@ function checkCovers(lease: HeldLease, target: Target): void {
 
 /**
  * Verifies that a lease from another client is in this client's database and namespace. Only the store can tell, so
- * this client tries to extend the lease by the minimum TTL, which doesn't change the lease.
+ * this client sends an extension with the minimum TTL. Extensions never shorten a lease, so this is harmless.
  */
 async function checkSameLock(
   manager: LeaseManager,

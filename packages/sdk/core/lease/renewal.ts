@@ -38,7 +38,7 @@ export class Renewal {
     this.#timer.set();
   }
 
-  /** The duration that the store last granted, capped at the lease's `ttlMs`. */
+  /** How long the lease had left as of the latest response, capped at its `ttlMs`. */
   get spanMs(): number {
     return Math.min(this.lease.deadline.ms, this.lease.terms.ttlMs);
   }

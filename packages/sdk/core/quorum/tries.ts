@@ -7,8 +7,8 @@ import type { Quorum, QuorumClient } from "./quorum.ts";
 import { proposeFence } from "./vote.ts";
 
 /**
- * After a node votes no, this many tries check with that node before contacting the others. The next try contacts all
- * nodes concurrently, in case that node missed a release and would keep voting no.
+ * After a node votes no, up to this many tries check with that node before contacting the others. The try after those
+ * contacts all nodes concurrently, in case that node missed a release and would keep voting no.
  */
 const TRIES_WITH_FIRST = 3;
 const LONG_IN_ROUND_TRIPS = 5;

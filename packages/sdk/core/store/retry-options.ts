@@ -73,6 +73,7 @@ export function waitsUntilMs(
   const spreadMs = spread?.overMs ?? 0;
   // A server reporting a failover will be back soon, so retry even if the call has no wait time.
   if (failure.retry === "busy") return Math.max(patienceMs ?? maxTryMs, spreadMs);
-  // `otherwise` is set when the server replied with a script error. That isn't an outage, so waiting won't fix it.
+  // `otherwise` holds the server's error reply. Apart from "busy", that's a script error rather than an outage, so
+  // waiting won't fix it.
   return failure.otherwise ? 0 : Math.max(patienceMs ?? 0, spreadMs);
 }
