@@ -27,7 +27,7 @@ export interface ReadableResult {
 }
 
 /**
- * This is hedged because the outcome depends on the first retry's options. After a crash, nothing is stored until then.
+ * After a crash, nothing is stored until the first retry. Its options are unknown here, so this covers both outcomes.
  */
 const CUT_OFF =
   'The request was interrupted, so its effects are unknown. A retry gets status 409 unless the "remember" option allows a rerun.';

@@ -11,8 +11,8 @@ const STRING = /^"((?:[^"\\]|\\["\\])*)"(?: *;.*)?$/;
 const LONGEST = 255;
 
 /**
- * Parses the header, quoted or not. Most clients send keys unquoted and build them from arbitrary text, such as `order
- * #7 of ann@example.com`.
+ * Parses the header, quoted or not. Most clients send keys unquoted and build them from arbitrary text, such as
+ * `order #7 of ann@example.com`.
  *
  * @throws Problem 400 unless the header is a single key of 1 to 255 characters.
  */

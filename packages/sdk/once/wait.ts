@@ -26,8 +26,8 @@ export interface Wait {
 /** How long to wait for the event stream to open before polling in the meantime. */
 const STREAM_GRACE_MS = 500;
 /**
- * Poll delays when no notification is expected. `maxMs` is below the shortest `keepForMs`, so a result doesn't expire
- * between polls.
+ * Poll delays when no notification is expected. `maxMs` is below the shortest time that a record is kept (1 second), so
+ * a result doesn't expire between polls.
  */
 const POLLING = { firstMs: 50, factor: 1.5, maxMs: 800 };
 /**

@@ -220,8 +220,8 @@ export function serverError(script: string, line: string, sent?: readonly string
     : `${failed} (NOPERM): ${missingPermission(line)}.`;
   if (/LOADING|DOWN/.test(match)) return new OutageError(code, message);
   if (match === "CROSSSLOT") return new CrossSlotError(code, message);
-  // In both cases, the script may have written data. Upstash uses the same error for an oversized request and an
-  // oversized reply, and it rejects a reply only after the script has run.
+  // The script may have written data. That includes `too-large`, because Upstash uses the same error for an oversized
+  // request and an oversized reply, and it rejects a reply only after the script has run.
   if (retry === "status" || reason === "too-large") return new UnacknowledgedError(code, message, { reason });
   return new HoldfastError(code, message, { reason });
 }

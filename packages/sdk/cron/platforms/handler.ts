@@ -103,8 +103,8 @@ interface Platform {
   /** The platform's time limit per delivery, unless the app overrides it. */
   readonly limitMs: number;
   /**
-   * If true, a delivery aborts before its `knownLimit` even if the app set `lockAtMostForMs` or `waitMs`. The error
-   * also says why the handler never started.
+   * If true, a delivery aborts before its `knownLimit` even if the app set `lockAtMostForMs` or `waitMs`. If the
+   * handler hasn't started by then, the error also says why.
    */
   readonly enforcesLimit?: boolean;
   /** Options the platform sets for every scheduled delivery. Other options' limits depend on them. */

@@ -106,7 +106,7 @@ function findError({ runs, lastSucceededAt, lastFailedAt, lastError, now }: JobH
   const succeededAt = lastSucceededAt ?? 0;
   const isRecorded = (lastFailedAt ?? 0) > succeededAt;
   if (isRecorded && lastError) return lastError;
-  // Also search the history, because `lastError` can miss failures. A crash isn't recorded there until the next run
+  // Also search the history, because the job record can miss failures. A crash isn't recorded there until the next run
   // starts under the job's lock, and legacy b1fa972 recorded no failures there.
   const ended = runs.filter((run) => hasStarted(run) && readState(run, now) !== "running");
   const failures = ended.filter((run, i) => {

@@ -160,8 +160,8 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
     if ((await discardBody(ownResponse, actualLossSignal(lease))) === "ended") await release();
   }
   /**
-   * Releases the lock after the response is sent. This also waits for the handler's own body, which may still be being
-   * written if middleware replaced the response.
+   * Releases the lock just before the response's last byte is sent. It first waits for the handler's own body, which
+   * the handler may still be writing if middleware replaced the response.
    */
   async function releaseAfterSent(): Promise<void> {
     const { ownResponse } = await ended;

@@ -51,8 +51,8 @@ export async function describeParsed(
   limits: BodyLimits,
 ): Promise<RequestBody> {
   const hasBody = declaresBody(head);
-  // Neither value means the body was parsed: Express 4 sets `{}` if no parser handles the body, and a Fastify parser
-  // may pass the request stream through.
+  // `parsed` can be set even if nothing was parsed: Express 4 sets `{}` if no parser handles the body, and a Fastify
+  // parser may pass the request stream through.
   const isParsed = parsed !== request && !isEmpty(parsed);
   const isUnread = hasBody && !isParsed && request.readableFlowing === null && !request.readableDidRead;
   const maxBytes = isUnread ? limits.unread : limits.parsed;

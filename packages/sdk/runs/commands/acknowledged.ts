@@ -11,7 +11,7 @@ export const recorded: Rule = (reply, [, , state]) =>
   Array.isArray(reply) && reply[0] === "recorded" && state !== "withdrawn";
 
 /**
- * A retried request also gets 1 and also waits for the replicas, because the original write may not have reached them.
+ * A retried request gets 1 again, so it waits for the replicas too. The original write may not have reached them.
  */
 export const wasFirst: Rule = (reply) => reply === 1;
 

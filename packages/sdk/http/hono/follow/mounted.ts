@@ -46,7 +46,7 @@ export async function runMounted(
     },
     set(_, key, value) {
       if (key === "error") run.thrown = { error: value };
-      // `c.res = undefined` sets `c.finalized`. Note that this step did it, or it would look like another step
+      // `c.res = undefined` sets `c.finalized`. Record that this step did it, or it would look like another step
       // responded.
       if (key === "res" && !value && !isOvertaken()) isOwnResponse = true;
       if (key !== "res" || !value) return Reflect.set(c, key, value);
