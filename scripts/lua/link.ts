@@ -115,7 +115,7 @@ function valuesInPlace(definitions: readonly Statement[], ofScripts: readonly St
   for (const { defines, value } of definitions) {
     if (!value || !defines[0]) continue;
     const key = keyOf(defines[0]);
-    // Inline constants and functions that are used once. That's two mentions, because the definition counts as one.
+    // Inline every constant, and any function that's used once. One use is two mentions, counting the definition.
     if (value.kind === "constant" || mentions.get(key) === 2) values.set(key, value);
   }
   return values;

@@ -36,8 +36,8 @@ export interface Signals {
 const TTL_MS = 86_400_000;
 const REUSED_MS = 1000;
 /**
- * Activity this long before a check still counts as new, because activity is only recorded once a minute and clocks can
- * differ.
+ * Activity up to this long before a check still counts as new, because activity is only recorded once a minute and
+ * clocks can differ.
  */
 const ACTIVE_MS = NOTE_EVERY_MS + 10_000;
 

@@ -10,8 +10,9 @@ type Look = CronCommands["look"];
  * Reads the records for one job or `once` key.
  *
  * A result can be a customer's stored response, and this is the only way to reach one with `locks:read`. So if the
- * principal isn't allowed to read responses, it gets an outline of the response instead. A request for details also
- * gets the outline, so the dashboard can show what a retry would receive without loading the response.
+ * principal isn't allowed to read responses, it gets an outline of the response instead. A request for details
+ * without results also gets the outline, so the dashboard can show what a retry would receive without loading the
+ * response.
  */
 export async function lookAs(
   principal: Principal,

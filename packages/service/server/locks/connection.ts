@@ -24,7 +24,6 @@ import { getOutage } from "./outage.ts";
  * Returns this request's lock store. Requests share stores but not streams or timers, because edge runtimes don't let
  * requests share I/O.
  */
-
 function getLockStore(c: ServiceContext): Store {
   return c.get("service").lockStore(inBackground(c));
 }

@@ -19,7 +19,7 @@ export const READ_EVERY_MS = 15_000;
 const PACE_MS = 200;
 /** Streams end after this long so revoked keys lose access. Clients then reconnect. */
 export const LIFETIME_MS = 600_000;
-/** A free Worker can make 50 outgoing requests. Another read starts only if this many remain. */
+/** A free Worker can make 50 outgoing requests, so on Workers, another read needs this many left in the budget. */
 const REQUESTS_PER_READ = 10;
 
 /** `POST /v1/watch/once` */

@@ -71,7 +71,10 @@ export interface TroubleEvent extends Partial<Omit<RequestInfo, "at">>, Failed {
   readonly code?: ProblemCode | undefined;
 }
 
-/** Whether the request also emits a `refused` or `trouble` event with the reason. Only that event is logged. */
+/**
+ * Whether to skip logging the request, because a `refused` or `trouble` event is logged with the reason instead. This
+ * also matches `stopping`, which emits neither event.
+ */
 const isExplained = ({ status, code }: { status: number; code?: string | undefined }) =>
   code !== undefined && (status >= 500 || ["unauthorized", "forbidden", "rate-limited"].includes(code));
 

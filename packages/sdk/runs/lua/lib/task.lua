@@ -17,8 +17,8 @@ local TASK_SPARE_MS = 60000
 -- How long a result that isn't retained stays available to waiting calls.
 local SHARED_FOR_MS = 60000
 
--- `idle` means the task can run as if it were new: its only attempt was withdrawn, it was reopened, or its
--- result isn't retained.
+-- `idle` means the task isn't running and has no outcome in effect: its only attempt was withdrawn, it was
+-- reopened, or its result isn't retained.
 local TASK_STATES = { 'running', 'succeeded', 'failed', 'abandoned', 'idle' }
 
 local TASK_FIELDS = {
@@ -44,7 +44,7 @@ local TASK_FIELDS = {
   Hash.number('deadline', 'lasts'),
   -- Which lock the attempt holds: "job" or "task".
   Hash.text('lock', 'lock'),
-  -- Of the job's scheduled times that started before this task did, the latest one, or "".
+  -- The latest scheduled time that the job had already started when this task began, or "".
   Hash.text('previous_time', 'before'),
   -- Jobs only: the scheduled time, falling back to the latest attempt's start time.
   Hash.number('counts_for', 'due'),

@@ -17,8 +17,8 @@ export interface AttemptId {
 export interface TaskState {
   readonly id: Task;
   /**
-   * `idle` means the task can run as if it were new: it has had no attempt, its attempt was withdrawn, it was reopened
-   * or forgotten, or its result isn't retained.
+   * `idle` means the task isn't running and has no outcome in effect: it has had no attempt, its attempt was withdrawn,
+   * it was reopened or forgotten, or its result isn't retained.
    */
   state: "running" | "succeeded" | "failed" | "abandoned" | "idle";
   attempts: number;
@@ -36,9 +36,7 @@ export interface TaskState {
   startedAt: number | null;
   endedAt: number | null;
   deadline: number;
-  /**
-   * Of the job's scheduled times that started before this task did, the latest one. `undefined` until this task starts.
-   */
+  /** The latest scheduled time that the job had already started when this task began. `undefined` until then. */
   previousAt: number | null | undefined;
   /** Jobs only: the scheduled time, falling back to the latest attempt's start time. */
   countsFor: number | null;

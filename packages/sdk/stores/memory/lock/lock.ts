@@ -59,7 +59,7 @@ export interface Waiter extends Request {
   askedAt: number;
   /** The waiter appears to be gone. It isn't served or counted, but regains its place if it polls again soon. */
   isSkipped: boolean;
-  /** When this waiter was told to poll, because the lock may be free at that time. */
+  /** The time at which this waiter will poll, because it was told that the lock may be free then. */
   pollsAt: number | undefined;
 }
 
