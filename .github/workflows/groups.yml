@@ -36,7 +36,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
-          fetch-depth: 0 # compatibility tests run earlier commits alongside this one
+          fetch-depth: 0 # several test groups run earlier commits alongside this one
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
