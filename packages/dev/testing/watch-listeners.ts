@@ -1,6 +1,6 @@
 /**
- * Returns a live set of the listeners subsequently added to a signal and not removed, for detecting leaks in tests. A
- * `once` listener stays in the set until it's explicitly removed.
+ * Tracks the listeners added to a signal from now on, to detect leaks in tests. Returns a live set of those not yet
+ * removed. A `once` listener stays in the set until it's explicitly removed.
  *
  * @example
  * const { signal } = new AbortController();

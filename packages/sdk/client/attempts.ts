@@ -131,7 +131,10 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
       }
       return false;
     },
-    /** Returns the wait time, but only for the first request after a wake-up granted the lease. */
+    /**
+     * Returns how long the attempt waited before a wake-up granted the lease. Also clears that value, so only one
+     * request reports it to the service.
+     */
     unreportedWait(name: string, claim: Claim): number | undefined {
       const entry = entries.get(entryKey(name, claim));
       const waitedMs = entry?.unreportedWait;

@@ -39,7 +39,7 @@ import type { Call, ServiceResponse, Transport } from "./transport/transport.ts"
 type LockEvent = Parameters<EventListener>[0];
 type Verb = Extract<LockEvent, { type: "retried" }>["during"];
 
-/** A session lasts until the client releases everything. A new one then starts. */
+/** The client's current session. Each time the client releases everything, a new session starts. */
 export interface Session {
   /** Aborts when the page releases its waiting attempts. Each session has its own signal. */
   readonly signal: AbortSignal;
@@ -106,8 +106,8 @@ export function httpCommands(
         });
         if (pageEnd.aborted) return { status: "ended" };
         const { status } = reply;
-        // A rejection proves that the attempt holds nothing only if it wasn't retried. After a retry, an earlier
-        // request may still reach the service.
+        // `held` or `full` proves that the attempt holds nothing, but only if the request was sent just once. If it was
+        // retried, an earlier copy may still reach the service and acquire the lock.
         const isRefused = (status === "held" || status === "full") && sent <= 1;
         if (isRefused || status === "ended" || status === "apart") forget(names, claim);
         return reply;
@@ -163,7 +163,8 @@ export function httpCommands(
         });
         if (reply.status === "granted") {
           noteGrant(name, claim, reply, reply.fence);
-          // Clear the unreported wait time. This request reported it, even if a wake-up arrived first.
+          // Discard any wait time that a wake-up recorded while this request was in flight. The request has already
+          // reported the wait to the service.
           attempts.unreportedWait(name, claim);
         }
         if (reply.status === "queued")
@@ -195,8 +196,8 @@ export function httpCommands(
           const answers = parts.map(({ call, count }) =>
             transport.call(call, run, (answer) => readRemaining(answer, count)),
           );
-          // Process the worker's renewals before returning this response. If a dialog blocked the page and delayed the
-          // response, the lease would otherwise look expired.
+          // A dialog may have blocked the page and delayed this response, while the stand-in worker kept renewing the
+          // lease. Process the worker's renewals first, or the lease would look expired.
           return (await Promise.all(answers).finally(standIn?.caughtUp)).flat();
         };
         const extended = extendAtAnyService(rows, (sent) => extend(extensions(sent)));

@@ -5,9 +5,10 @@ import type { SharedStream } from "./shared-stream.ts";
 import type { Transport } from "./transport/transport.ts";
 
 /**
- * Notifies a worker's client that the page is unloading. Returns the attempts the page must release for it.
+ * Tells a worker's client that the page is unloading. Returns the worker's attempts, which the page must release.
  *
- * @param page - `persisted`: the page may be restored. `isLeft`: the worker must not request locks for now.
+ * @param page - `persisted` is true if the page may be restored later. `isLeft` is true if the worker must stop
+ * requesting locks for now.
  */
 export type WatchedWorker = (page: {
   readonly persisted: boolean;

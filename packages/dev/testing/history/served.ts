@@ -7,7 +7,10 @@ export interface Serve {
   readonly attempt: string | undefined;
   readonly fence: number | undefined;
   readonly weight: number;
-  /** The same attempt's preceding period, if only the fencing token or weight changed. */
+  /**
+   * The period that this one continues. Set when the same attempt kept the lock but its fencing token or weight
+   * changed.
+   */
   readonly continues: Serve | undefined;
   readonly from: number;
   /** The initial expiration time. */
@@ -48,8 +51,8 @@ export function readServed(states: readonly ServerState[]): Served {
       place = findPlace(holder, before, place);
       let serve = before[place];
       if (!serve || (at > serve.to && holder.until > at)) serve = begin(holder, state);
-      // An expired holder stays stored until the next request, so update only a period that hasn't ended. If a forward
-      // clock jump cut the lease short, its period ends now, not earlier.
+      // Update the end time only if the period hasn't ended yet, because the server still lists an expired holder until
+      // the next request. If a forward clock jump moved the expiration into the past, end the period now.
       else if (at <= serve.to) serve.to = Math.max(holder.until, at);
       serve.seenIn = state;
       now.push(serve);
@@ -128,7 +131,7 @@ export function freeFrom({ at, holders, capacity, closedUntil = at }: ServerStat
 
 /** The difference between two successive states of a queue. */
 export interface QueueChange {
-  /** Waiters that left their position. A waiter that's also in `come` moved further back. The others left the queue. */
+  /** Waiters that left the queue or moved further back in it. Those that moved back also appear in `come`. */
   readonly left: readonly ServerWaiter[];
   readonly come: readonly ServerWaiter[];
   /** How many of `come` are ahead of a waiter that stayed. */

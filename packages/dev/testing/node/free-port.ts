@@ -1,8 +1,8 @@
 import { randomInt } from "node:crypto";
 import { createServer } from "node:net";
 
-// Stay below the ephemeral ports (from 32,768 on Linux and 49,152 on macOS). An outgoing connection could take one
-// before the server listens or while it restarts.
+// Stay below the ephemeral port range, which starts at 32,768 on Linux and 49,152 on macOS. In that range, an outgoing
+// connection could take our port before the server listens or while it restarts.
 const LOWEST = 20_000;
 const HIGHEST = 32_767;
 const ATTEMPTS = 50;

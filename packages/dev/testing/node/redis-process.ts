@@ -18,8 +18,8 @@ async function redisAnswers(port: number, pid: number): Promise<boolean> {
 const SILENCE_MS = 1_000;
 
 /**
- * Sends inline commands and QUIT to a local server, and returns everything it sends until it closes the connection, or
- * until a timeout.
+ * Sends inline commands to a local server, followed by QUIT. Returns all the text received once the connection closes
+ * or times out.
  */
 export function exchange(port: number, commands: string): Promise<string> {
   return new Promise((resolve) => {
@@ -45,7 +45,7 @@ interface RedisProcessOptions {
   port: number;
   folder: string;
   args: readonly string[];
-  /** Called with the process ID before the server responds, and with `undefined` when it exits. */
+  /** Called with the process ID before the server first responds. Called again with `undefined` when it exits. */
   onProcess: (pid: number | undefined) => void;
 }
 

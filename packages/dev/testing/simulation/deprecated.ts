@@ -24,14 +24,20 @@ interface Server {
   isDown(): boolean;
   withStops(inScripts: FindScriptFault | undefined): FindScriptFault;
   execute(request: ReadRequest, inScripts?: FindScriptFault): Promise<Answer | undefined>;
-  /** Sends `sent` instead of the client's `args`, and reports the reply as transformed by `replyTo`. */
+  /**
+   * Runs the command `sent`, and returns its reply after passing it through `replyTo`. Command listeners see that reply
+   * with the client's original `args`.
+   */
   send(sent: readonly Argument[], args: readonly string[], replyTo: (reply: Reply) => Reply): Reply;
 }
 
 const TRANSACTION = /\/multi-exec\/?(?:\?|$)/;
 const NO_SCRIPT = new Error("NOSCRIPT No matching script. Please use EVAL.");
 
-/** Creates the synchronous `carryOut`. It can't use the gateway's executor, which awaits replies. */
+/**
+ * Creates the deprecated `carryOut` method. The method is synchronous, so it can't use the gateway's asynchronous
+ * executor.
+ */
 export function createCarryOut({ table, time, isDown, withStops, execute, send }: Server) {
   const keyLocking = new KeyLocking(table, true, { strictKeyLocking: false });
   const sources = new Map<string, Argument>();
@@ -71,8 +77,8 @@ export function createCarryOut({ table, time, isDown, withStops, execute, send }
   }
 
   function carryOut(request: ReadRequest, stopAfter?: number | FindScriptFault) {
-    // Fault functions and transactions go to the asynchronous `execute`. Their callers expect a promise, because only
-    // the build that returned one supported them.
+    // Pass fault functions and transactions to `execute`, which returns a promise. Callers that use either feature
+    // expect a promise, because the only earlier build that supported these features returned one.
     if (typeof stopAfter === "function") return execute(request, stopAfter);
     if (stopAfter === undefined && TRANSACTION.test(request.url)) return execute(request);
     time.entered();

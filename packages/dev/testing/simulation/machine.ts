@@ -17,13 +17,13 @@ export interface Machine {
   readonly rate: number;
   /** Whether the clock behaves like a deployed Worker's. */
   readonly stands: boolean;
-  /** How far a Worker's clock lags, in its own milliseconds. 0 for other clocks. */
+  /** How far a Worker's clock has fallen behind, in milliseconds at that clock's rate. 0 for other clocks. */
   readonly lagMs: number;
   /** Calls a function immediately if the machine is running, on resume if frozen, or never if dead. */
   deliver(what: () => void): void;
   /** Freezes the machine for `ms`. With `clockStops`, the monotonic clock stops too, as in a paused VM. */
   freeze(ms: number, clockStops: boolean): void;
-  /** Freezes the machine for `ms`. The caller then resumes before any timer or message. */
+  /** Freezes the machine for `ms`. When it resumes, the promise resolves before any timer or message is handled. */
   block(ms: number): Promise<void>;
   /** Resumes a frozen machine. */
   thaw(): void;
@@ -42,8 +42,9 @@ interface Timer {
 
 /**
  * @param maxDrift how much the clock's rate may differ from the true rate.
- * @param stands whether the clock behaves like a deployed Worker's. It advances only when a message arrives or a timer
- * fires, and never past a pending timer. It serves as both the monotonic and wall clock, and can't be set or suspended.
+ * @param stands whether the clock behaves like a deployed Worker's clock. Such a clock advances only when a message
+ * arrives or a timer fires, and never beyond a pending timer's due time. It serves as both the monotonic clock and the
+ * wall clock, and it can't be set or suspended.
  */
 export function createMachine(
   time: VirtualTime,

@@ -29,7 +29,10 @@ export function createNetwork(ends: Ends): Network {
   const oneWayMs = () => (roundTripMs / 2) * random.between(0.7, 1.5);
   const streams = createStreams(ends, { reachable, oneWayMs });
 
-  /** Always draws the same number of random values, so excluding one fault doesn't change the others. */
+  /**
+   * Picks the faults for one request. It always draws the same number of random values, so excluding one fault from a
+   * run doesn't change which other faults occur.
+   */
   function drawFaults() {
     const id = `${link}#${++requests}`;
     const [delay, late, lose, repeat, status, garbage] = [1, 2, 3, 4, 5, 6].map(() =>

@@ -92,8 +92,10 @@ export function planNodeDisasters(scene: NodeScene): void {
         if (injector.inject("isolate-server", id, undefined, forMs, node.name)) cutOff(node, forMs);
       };
       /**
-       * Isolates a minority of the servers, and makes another server lose its data during or just after that outage.
-       * Soon after that server can vote again, isolates the servers that haven't been affected yet.
+       * Makes one server lose its data at the worst time:
+       * 1. Isolates a minority of the other servers.
+       * 2. Makes the chosen server lose its data, during or just after that outage.
+       * 3. Soon after the chosen server can vote again, isolates the servers that weren't affected by steps 1 and 2.
        */
       const plot = () => {
         const node = choose(chosen, beforeMs + soonMs + mendMs, true);

@@ -24,9 +24,9 @@ export interface SimulatedServer {
    */
   execute(request: ReadRequest, inScripts?: FindScriptFault): Promise<ServerAnswer | undefined>;
   /**
-   * @deprecated Use `execute`. This returns a response that also works as a promise of itself. It returns `undefined`
-   * while the server is down, so use `await` instead of `then`.
-   * @param stopAfter - Stops scripts after this many commands. With a function, behaves like `execute`.
+   * @deprecated Use `execute`. You can read this method's result directly or `await` it. Don't call `then` on the
+   * result, because it's `undefined` while the server is down.
+   * @param stopAfter - Stops scripts after this many commands. If it's a function, this behaves like `execute`.
    */
   carryOut(request: ReadRequest, stopAfter?: number | FindScriptFault): CarriedOut;
   /** Stops the next matching script after `after` commands. */
@@ -114,7 +114,8 @@ export async function startServer(
   const wallMs = () => offsetMs + time.nowMs * rate;
   const valkey = await bootValkey(wallMs);
   const main = valkey.connect();
-  // Time jumps from event to event, and the server doesn't need to run periodic tasks at each one.
+  // Run the server's periodic tasks less often. Simulated time jumps from one event to the next, and the tasks don't
+  // need to run after every jump.
   main.call("CONFIG", "SET", "hz", "1");
   const subscribers = createSubscribers(valkey);
   const engine = engineOver(main, subscribers);

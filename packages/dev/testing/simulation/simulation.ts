@@ -49,7 +49,7 @@ export interface SimulatedClient {
   readonly fetch: typeof globalThis.fetch;
   readonly machine: Machine;
   readonly platform: Platform;
-  /** Call this wherever a Worker might compute or a Lambda might freeze. Resolves to whether it did. */
+  /** Call this wherever a Worker might spend time computing or a Lambda might freeze. Resolves to true if it paused. */
   pause(): Promise<boolean>;
 }
 
@@ -80,7 +80,7 @@ export interface Simulation {
 
 /** The lowest and highest probability of a fault per message. */
 const RATES = [0.003, 0.15] as const;
-/** Two clocks that differ this much from the true time are within `MAX_DRIFT` of each other. */
+/** Each clock's maximum drift from true time. Using half keeps any two clocks within `MAX_DRIFT` of each other. */
 const MAX_DRIFT_EACH = MAX_DRIFT / 2;
 const MAX_SKEW_MS = 30_000;
 

@@ -13,7 +13,7 @@ export interface Ends {
   readonly server: SimulatedServer;
   readonly time: VirtualTime;
   readonly random: Random;
-  /** Randomness for stopped scripts, kept separate so it doesn't affect other random choices. */
+  /** Decides where scripts are stopped. It's separate from `random` so that other random choices aren't affected. */
   readonly stops: Random;
   readonly injector: Injector;
   /** Whether the client is in the server's data center, where round trips are much faster. */
@@ -74,7 +74,10 @@ export function createStreams(ends: Ends, link: Link): Streams {
       let opened: EventStream | undefined;
       let stalled = false;
       let leave: (() => void) | undefined;
-      /** When the latest data arrives. Later data never arrives before it, because a connection preserves order. */
+      /**
+       * The arrival time of the most recently sent data. Data sent later can't arrive earlier, because a connection
+       * preserves order.
+       */
       let lastArrival = 0;
       const later = (afterMs: number, what: () => void) => {
         lastArrival = Math.max(lastArrival, time.nowMs + afterMs);

@@ -4,7 +4,7 @@ import { createTimeline, type Timeline } from "../timeline.ts";
 export interface VirtualTime extends Pick<Timeline, "nowMs" | "events" | "at"> {
   /** Marks the current event as running code under test, whose promises must settle before the next event. */
   entered(): void;
-  /** Runs events until `done` returns true or none remain, letting promises settle after each one. */
+  /** Runs events until `done` returns true or the queue is empty. Promises settle after each event. */
   runUntil(done: () => boolean): Promise<void>;
   /** Runs events for the next `ms` milliseconds, or until `done` returns true. */
   advance(ms: number, done?: () => boolean): Promise<void>;
