@@ -46,8 +46,8 @@ function ExtraFields.encode(record)
   return text .. '\trenewed' .. renewals
 end
 
--- Reads the renewal time for Record.decode_uncontended. Returns true only if `text` contains the holder's
--- renewal time and nothing else.
+-- Reads the renewal time for Record.decode_uncontended. Returns true only if the one extra field in `text`
+-- is the current holder's renewal time.
 function ExtraFields.decode_uncontended(mutex, text)
   local fence, time = string.match(text, '^\trenewed (%d+):(%d+)$')
   mutex.renewed_at = time

@@ -175,7 +175,8 @@ function Holders.free_in(lock)
   -- If work is unfinished or a liveness check is running, a waiter should poll now.
   if lock.is_unfinished or record.roll_call_since > 0 then return 0 end
   if Holders.is_closed(record) then return record.closed_until - now end
-  -- Ignore expired leases still in the overflow, or waiters would poll immediately for nothing.
+  -- Ignore expired leases that are still in the overflow. Counting them would make waiters poll immediately
+  -- for nothing.
   local earliest = Overflow.next_expiry(lock, now + 1)
   for _, holder in ipairs(record.holders) do
     if not earliest or holder.expires_at < earliest then earliest = holder.expires_at end

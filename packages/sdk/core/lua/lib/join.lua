@@ -1,5 +1,5 @@
 -- Adds a waiter to the queue or finds its existing position. Polling and joining use the same request, so
--- only the queue can distinguish them. See queue.lua for the scores.
+-- the only way to tell them apart is to look for the waiter in the queue. See queue.lua for the scores.
 local Clock = require('locks.clock')
 local Form = require('locks.form')
 local Queue = require('locks.queue')
@@ -32,9 +32,12 @@ end
 -- Moves a skipped waiter back to the front, and the current first waiter back into the sorted set.
 local function return_to_front(lock, waiter, ticket)
   local record, first = lock.record, lock.record.first
-  -- Delete stale entries first. The returning waiter has a lower ticket, so they would look like waiters
-  -- behind it. Some of those entries may belong to waiters this script just granted the lock to, so save the
-  -- record before deleting them. Otherwise an interruption would lose both their positions and their grants.
+  -- Delete stale entries first. The returning waiter has a lower ticket than they do, so those entries would
+  -- look like waiters behind it.
+  --
+  -- Save the record before the deletion, because this script may have just granted the lock to some of the
+  -- waiters with stale entries. If it were interrupted after deleting but before saving, those waiters would
+  -- lose both their positions and their grants.
   Save.record(lock)
   Queue.delete_stale_entries(lock, first.ticket)
   redis.call('ZADD', lock.keys.queue, Form.digits(first.ticket), first.entry)

@@ -1,5 +1,5 @@
--- Compatibility with legacy clients (build b1fa972). Their data must be read in full, and there must never be
--- two holders while they run alongside this version.
+-- Compatibility with legacy clients (build b1fa972). This version must be able to read all of their data,
+-- and running both versions together must never result in two holders.
 --
 -- record.lua calls the encode and decode functions with:
 --

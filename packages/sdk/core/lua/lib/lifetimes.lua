@@ -1,5 +1,6 @@
--- TTLs for a lock's keys: the record, and the "other keys" that store its queue and overflow. The record
--- counts the other keys' contents, so while they're in use, all keys expire together.
+-- TTLs for a lock's keys: the record, and the "other keys" that store its queue and overflow. While the
+-- other keys are in use, they expire together with the record, because the record keeps a count of what they
+-- contain.
 local Clock = require('locks.clock')
 local Form = require('locks.form')
 

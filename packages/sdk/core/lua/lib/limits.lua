@@ -12,7 +12,8 @@ local Limits = {
   probes = 24,
 }
 
--- A multi-lock script splits the limits among its locks, leaving each enough for one handover.
+-- Splits the limits among the locks of a multi-lock script. Each lock's share is at least enough for one
+-- handover.
 function Limits.divide(name_count)
   for _, limit in ipairs({ 'expiries', 'promotions', 'reads', 'probes' }) do
     Limits[limit] = math.max(math.ceil(Limits[limit] / name_count), 2)

@@ -12,8 +12,8 @@ local Waiter = require('locks.waiter')
 
 local Liveness = {}
 
--- The fraction of its claim window that a waiter has to respond. A waiter without a channel isn't notified,
--- but it polls at least every 5/8 of its claim window (poll-schedule.ts).
+-- How long a waiter has to respond, as a fraction of its claim window. A waiter without a channel isn't
+-- notified, but it polls at least every 5/8 of its claim window (poll-schedule.ts).
 local RESPONSE_FRACTION = 3 / 4
 
 -- Whether the lease looks like an unconfirmed reservation, meaning it lasted at most one claim window. The
@@ -68,8 +68,9 @@ local function has_no_subscriber(lock, search, waiter)
   return true
 end
 
--- Whether the liveness check should skip this waiter. find_absent checks from the front and stops at the
--- first waiter present, so waiters behind a queued caller are never examined.
+-- Whether the liveness check should skip this waiter. This is never called for a waiter queued behind the
+-- caller: find_absent works from the front of the queue and stops at the first waiter that's present, and
+-- the caller is always present.
 local function is_absent(lock, search, waiter)
   if Liveness.is_present(lock, waiter) then return false end
   if search.is_overdue then
@@ -93,7 +94,8 @@ local function find_absent(lock)
     probes = 0,
   }
   if not is_absent(lock, search, record.first) then return {} end
-  -- Looking up the caller's position costs a command, so it's done only once the first waiter is absent.
+  -- Looking up the caller's position costs a command, so do it only after finding that the first waiter is
+  -- absent.
   if search.is_overdue and lock.caller then
     search.is_caller_queued = Queue.is_behind_first(record, Queue.score(lock, lock.caller))
   end
@@ -112,8 +114,8 @@ end
 local function gets_own_time(lock, old_first, new_first)
   local has_found_all_absent = not lock.is_unfinished
   if has_found_all_absent then return true end
-  -- The search hit a limit, so the new first waiter may be absent too. If it has the same client as the old
-  -- one, that client has already had time to respond.
+  -- The search hit a limit, so the new first waiter may be absent too. If the old and new first waiters
+  -- belong to the same client, keep the current window, because that client has already had time to respond.
   if Waiter.is_same_client(old_first, new_first) then return false end
   -- A waiter with a channel needs a fresh window, because it hasn't been notified yet. A waiter without one
   -- has been polling all along.

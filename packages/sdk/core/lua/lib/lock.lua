@@ -12,8 +12,9 @@ local Lock = {}
 
 local KEYS_PER_NAME = 5
 
--- Counts the locks in KEYS. Each lock's five keys are recognized by the last one's suffix, because unrelated
--- keys, such as the caller's cancellation keys (attempts.lua), may follow them.
+-- Counts the locks in KEYS. The locks' keys may be followed by unrelated ones, such as the caller's
+-- cancellation keys (attempts.lua). So a group of five keys only counts as a lock if its last key has the
+-- expected suffix.
 local function count_names()
   local count = 0
   for first = 1, #KEYS, KEYS_PER_NAME do
@@ -139,7 +140,8 @@ local function read_text(keys)
   return text
 end
 
--- Returns the lock, or nil and a rejection reply. An unused name gets `kind` and `capacity`, if provided.
+-- Returns the lock, or nil and a rejection reply. If the lock name is unused and `kind` and `capacity` are
+-- provided, they're set in the record.
 function Lock.read(keys, kind, capacity)
   local text = read_text(keys)
   -- GET returned an error: the key isn't a string.

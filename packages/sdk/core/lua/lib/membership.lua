@@ -11,8 +11,9 @@ local Membership = { VOTING = 'voting', RECOVERING = 'barred' }
 
 local UNKNOWN_RUN = '-'
 
--- Newer versions may append fields after a tab, which are preserved. A legacy client treats such a value as a
--- missing key and starts a new epoch, so don't add fields while legacy clients are in use.
+-- Newer versions may append a tab and more fields, and this version preserves them. Don't add fields while
+-- legacy clients are in use: a legacy client that sees extra fields treats the key as missing and starts a
+-- new epoch.
 local STORED = {
   separator = ' ',
   fields = {
@@ -21,7 +22,7 @@ local STORED = {
     { 'epoch', tostring },
     -- When recovery ends and the server can be admitted.
     { 'recovered_at', tonumber },
-    -- At least as high as any token the server may have lost. It only issues higher tokens.
+    -- At least as high as any token the server may have lost. The server only issues tokens above this.
     { 'min_fence', tonumber },
     -- The highest token the server has issued or accepted for any lock.
     { 'max_fence', tonumber },
@@ -44,7 +45,8 @@ function Membership.save(member)
   redis.call('SET', KEYS[#KEYS], Form.encode(STORED, member) .. member.extra)
 end
 
--- Returns the membership or nil, and whether the key holds data only a newer version can read.
+-- Returns two values: the membership (or nil), and whether the key holds data that only a newer version can
+-- read.
 function Membership.read()
   local text = redis.pcall('GET', KEYS[#KEYS])
   if not text then return nil, false end
@@ -96,7 +98,7 @@ local function update(member, client, run_id)
   Membership.save(member)
 end
 
--- Starts recovery if needed and returns the membership, or nil if a newer version wrote it.
+-- Starts recovery if needed and returns the membership. Returns nil if a newer version wrote the key.
 -- `client`: { new_epoch, recovery_ms, restarts }.
 function Membership.check(client)
   local member, is_newer = Membership.read()

@@ -25,8 +25,8 @@ function Notifications.publish(channel, message)
   return true
 end
 
--- Without PUBLISH permission, locks still work but are slower. Acquire, release, and extend then append
--- "muted" to their reply so the client can warn.
+-- If the server rejected PUBLISH, appends "muted" to an acquire, release, or extend reply so that the client
+-- can warn. Without PUBLISH permission, locks still work but are slower.
 function Notifications.mark_if_muted(reply)
   if is_muted then table.insert(reply, 'muted') end
   return reply

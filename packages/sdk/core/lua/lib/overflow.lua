@@ -2,11 +2,13 @@
 -- attempt (`keys.holders`) and a set sorted by expiry (`keys.expiries`). A holder moves back when its lease
 -- changes.
 --
--- The record determines which entries are valid, so its SET still commits every change:
+-- The record determines which overflow entries are valid, so saving the record with one SET still commits
+-- every change:
 --
---   * A holder is copied to the overflow before the SET, and the copy is ignored while the holder is in the
---     record. A holder added by this script can't move yet: if the SET never ran, the holder wouldn't be in
---     the record, so its copy would be treated as valid.
+--   * A holder is copied to the overflow before the SET. The copy is ignored while the holder is in the
+--     record.
+--   * A holder added by this script can't move yet. If the script stopped before the SET, the stored record
+--     wouldn't list that holder, so the copy would be treated as valid.
 --   * Listing a holder in `record.hidden` removes it from the overflow. Its entry is deleted after the SET.
 --   * While `record.overflow_weight` is 0, both keys are ignored.
 local Clock = require('locks.clock')
@@ -18,7 +20,8 @@ local NewKey = require('locks.new-key')
 local Overflow = {}
 
 local MAX_IN_RECORD = 8
--- How many holders stay in the record after a move, so that not every grant triggers one.
+-- How many holders stay in the record after a move to the overflow. This leaves spare room, so the next few
+-- grants don't each trigger another move.
 local LEFT_IN_RECORD = 4
 local MAX_HIDDEN = 16
 

@@ -176,8 +176,9 @@ function Record.blank_text(kind, capacity)
   return kind .. ' ' .. capacity .. ' 0 0 0 0 - - 0 - - - 0 0 0 0 0 -'
 end
 
--- Patterns for the STORED fields before and after `released`, for a mutex with no waiters or lock-delay.
--- Matching a pattern across that long list would be slow.
+-- Patterns that match the STORED fields of a mutex with no waiters or lock-delay. One matches the fields
+-- before `released` and the other those after it. `released` is a long list, so matching it with a pattern
+-- would be slow.
 local UNCONTENDED_FRONT = '^mutex 1 [01] (%d+) (%d+) (%d+) (%S+) (%S+) 0 (%S+) ()'
 local UNCONTENDED_BACK = '^ (%S+) (%d+) 0 0 0 (%d+) %-(.*)'
 

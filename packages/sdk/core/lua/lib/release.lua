@@ -17,8 +17,9 @@ function Release.was_released(record, lease)
   return was_granted_here and not Recent.has(record.broken, lease.attempt)
 end
 
--- `lease`: { attempt, owner, fence }. Commits the lock. Returns whether the lease was released, now or by
--- an earlier execution. An expired lease that no script has noticed yet is released like any other.
+-- Releases `lease` ({ attempt, owner, fence }) and commits the change. Returns whether the lease was
+-- released, now or by an earlier execution. A lease that has expired is released normally if no script has
+-- noticed the expiry yet.
 function Release.run(lock, lease)
   local holder = Holders.find(lock, lease.attempt)
   local is_held = holder ~= nil and holder.owner == lease.owner

@@ -12,7 +12,8 @@ local function without_counter(owner)
   return string.sub(owner, 1, #owner - COUNTER_LENGTH)
 end
 
--- Whether both tries come from the same client. If so, the greater owner is the later try.
+-- Whether both tries come from the same client. If so, the try whose owner string sorts higher is the later
+-- one.
 function Tries.are_of_one_client(owner, other_owner)
   return without_counter(owner) == without_counter(other_owner)
 end

@@ -1,5 +1,5 @@
--- Reads the string that `update` modifies. The client receives the value and its digest. With its write, it
--- sends back only the digest, which is short.
+-- Reads the string that `update` modifies. The client receives the value and its digest. When the client
+-- writes, it identifies the value it read by sending only the digest, which is short.
 local Text = require('locks.text')
 
 local Value = {}
