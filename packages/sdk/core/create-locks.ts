@@ -47,9 +47,9 @@ export interface Locks extends Mutexes {
    */
   readWrite(name: string): ReadWriteLock;
   /**
-   * Returns a semaphore with 1 to 1,000,000 permits. If callers pass different limits, each respects its own, so app
-   * versions with different limits can run side by side. Performs no I/O. Throws HoldfastError `invalid-argument` if
-   * the name or permit count is invalid.
+   * Returns a semaphore with 1 to 1,000,000 permits. Each caller respects the limit it passed, so app versions with
+   * different limits can run side by side. Performs no I/O. Throws HoldfastError `invalid-argument` if the name or
+   * permit count is invalid.
    */
   semaphore(name: string, options: { readonly permits: number }): Semaphore;
   /**
@@ -129,7 +129,7 @@ export interface Locks extends Mutexes {
   forceRelease(name: string, options?: { readonly fence?: number }): Promise<boolean>;
   /**
    * Resumes a lease that another process serialized with `lease.toJSON()`. Because that process's clock may differ,
-   * `remainingMs()` is 0 until the first `extend()` or renewal. At that point, the store also determines whether it's a
+   * `remainingMs()` is 0 until the first `extend()` or renewal. The store's reply then determines whether this is a
    * read or write lease.
    *
    * @throws HoldfastError `invalid-argument` if the value isn't a serialized lease, or if you pass `renew` after
@@ -231,8 +231,8 @@ function buildLocks(connection: Connection, options: ClientOptions): Locks {
       );
     },
     adopt(json, options) {
-      // Reject `renew` after `close()`, because nothing would stop the renewal. Adopting without it is still allowed,
-      // so in-flight requests can finish.
+      // Reject `renew` after `close()`, because nothing would stop the renewal. A closed client can still adopt a lease
+      // without `renew`, so that in-flight requests can finish.
       if (options?.renew) context.closing.check();
       return adopt(context.current.manager, json, options);
     },

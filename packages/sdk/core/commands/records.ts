@@ -112,8 +112,8 @@ function findRenewal(record: string, fence: number): number | undefined {
 }
 
 /**
- * Parses a shared lock's holders (shared-field.lua). The record lists the newest holders and only the total weight of
- * the rest.
+ * Parses a shared lock's holders (shared-field.lua). The record lists only the newest holders individually. For the
+ * older ones, it just has their total weight.
  */
 function sharedHolders(used: number, closed: number, text: string) {
   if (text === "-") return { hashed: used, holders: [] };
@@ -121,8 +121,8 @@ function sharedHolders(used: number, closed: number, text: string) {
   const [version, storedClosed, , , added] = header.split(",");
   if (version !== "2") return undefined;
   const hashed = Math.max(used - Number(added), 0);
-  // Legacy: the lock-delay field only drops when a client from build b1fa972 steals the lock. The listed holders have
-  // then lost their leases (legacy.lua).
+  // Legacy: the lock-delay field (`closed`) only decreases when a client from build b1fa972 steals the lock. In that
+  // case, the listed holders have lost their leases (legacy.lua).
   if (closed < Number(storedClosed)) return { hashed, holders: [] };
   const holders = rows.map((row) => {
     const [attempt = "-", expiry, fence, , weight = "1", mode = "shared", , ...metadata] = row.split(",");

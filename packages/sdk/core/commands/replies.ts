@@ -16,7 +16,7 @@ export interface Busy {
 export interface Unqueued {
   /** When to retry. */
   readonly retryInMs?: number;
-  /** A node may still hold a vote for this attempt, so cancel the attempt when giving up. */
+  /** If true, a node may still hold a vote for this attempt. Cancel the attempt if you give up. */
   readonly unsettled?: boolean;
 }
 
@@ -58,7 +58,7 @@ export type ConvertReply =
   | { readonly status: "converted"; readonly fence: number; readonly remainingMs: number }
   | { readonly status: "refused" | "lost" };
 
-/** A holder in an `inspect` reply. `hash` is the attempt ID's hex-encoded SHA-1, which lets a client find itself. */
+/** A holder in an `inspect` reply. `hash` is the attempt ID's SHA-1 in hex, so a client can spot its own lease. */
 export interface HolderReply {
   readonly hash: string;
   readonly expiry: number;

@@ -4,7 +4,7 @@ import type { Reply } from "../store/store.ts";
 export type RedisCommand = readonly (string | number)[];
 
 /**
- * Any command. The second variant preserves the name's literal type when a callback returns the command, as in `map`.
+ * Any command. The second variant keeps the name's literal type in commands returned by a callback, such as `map`'s.
  */
 export type ReadCommand = RedisCommand | readonly [name: keyof ReadReplies<[]>, ...args: RedisCommand];
 
@@ -13,7 +13,8 @@ export type ReadCommand = RedisCommand | readonly [name: keyof ReadReplies<[]>, 
  * `transaction`, uses `Reply[]`.
  */
 export type RepliesTo<Commands extends readonly RedisCommand[]> = {
-  // Selects one of these by index, because generic code can't assign to a mapped or conditional type.
+  // `KindOf` selects one of these two properties. This lookup is needed because generic code can't assign a value
+  // directly to a mapped or conditional type.
   any: Reply[];
   known: { -readonly [At in keyof Commands]: ReplyTo<Commands[At]> };
 }[KindOf<Commands>];

@@ -16,7 +16,7 @@ export function createSlotLookup(store: Store, namespace: string): SlotOf {
     store.slotOf?.(buildKeys(namespace, name)[0] as string) ?? (shardedStores.has(store) ? name : 0);
 }
 
-/** Whether one script can use any combination of locks, as far as we know. */
+/** Whether all locks are in one slot, as far as we know. If so, a single script can operate on any set of them. */
 export function hasOneSlot(store: Store): boolean {
   return !store.slotOf && !shardedStores.has(store);
 }
@@ -41,8 +41,8 @@ export function groupBy<T>(items: readonly T[], keyOf: (item: T) => unknown): [T
 }
 
 /**
- * Maximum locks per script, to stay within Upstash's time limit of about 250 ms. Modifying a lock may require a
- * handover, which takes about twice as long as a read.
+ * Maximum locks per script, to stay within Upstash's time limit of about 250 ms. The limit is lower for scripts that
+ * modify locks, because a change may require a handover, which takes about twice as long as a read.
  */
 export const MAX_CHANGED_NAMES = 50;
 const MAX_READ_NAMES = 100;
@@ -74,8 +74,9 @@ export async function perSlot<Row, T>(
 }
 
 /**
- * Wraps the options for a call with multiple requests, so that `onSend` only fires for the first. Leases are timed from
- * `onSend`, so firing it again would make the client trust the earlier requests' leases for too long.
+ * Wraps the options for a call that sends multiple requests, so that `onSend` only fires for the first request. The
+ * client times a lease from the latest `onSend`. If later requests fired it too, the client would overestimate the time
+ * left on the leases from earlier requests.
  */
 export function withFirstOnSend(options: RunOptions): RunOptions {
   let sent = false;

@@ -16,7 +16,7 @@ export interface StoreConnectionOptions {
 /** The store side of a connection. */
 export interface StoreConnection {
   readonly commands: LockCommands;
-  /** Subscribes to a channel, named as in the commands. `undefined` if the store doesn't support subscriptions. */
+  /** Subscribes to a channel by the name the commands use. `undefined` if the store can't subscribe. */
   readonly subscribe: Subscribe | undefined;
 }
 

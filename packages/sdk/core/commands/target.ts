@@ -25,7 +25,7 @@ export function randomToken(clock: Clock, count = 1): string {
   return text;
 }
 
-/** The kinds of locks, which differ in capacity and whether leases can share it. */
+/** The kinds of locks. They differ in capacity and in whether leases can share a lock. */
 export type LockKind = "mutex" | "readwrite" | "semaphore";
 
 /** The lock an attempt requests, and how much of its capacity. */
@@ -69,9 +69,10 @@ export const UNQUEUED: AttemptTerms = {
 };
 
 /**
- * Encodes an attempt as a queue entry, which is also how scripts receive it. See `waiter.lua` for the format.
+ * Encodes an attempt as a queue entry. Scripts also receive attempts in this format (see `waiter.lua`).
  *
- * @param counted Whether PUBLISH's subscriber count is sure to include this client. In a cluster, it may not.
+ * @param counted Whether the subscriber count that PUBLISH returns always includes this client. In a cluster, the count
+ * may omit it.
  */
 export function encodeQueueEntry(
   namespace: string,
@@ -84,7 +85,8 @@ export function encodeQueueEntry(
   const marks = `${kind === "mutex" ? "" : capacity}${counted ? "" : "!"}`;
   const channel = terms.channel === undefined ? "-" : storedChannel(namespace, terms.channel);
   const nonce = marks === "" ? terms.nonce : `${terms.nonce}~${marks}`;
-  // Escape spaces, because they separate the entry's fields. This is safe because the JSON only has spaces in strings.
+  // Escape spaces, because they separate the entry's fields. `JSON.stringify` only outputs spaces inside string
+  // literals, where `\u0020` is a valid escape.
   const metadata = terms.metadata === "" ? "-" : terms.metadata.replaceAll(" ", "\\u0020");
   return (
     `${claim.attempt} ${claim.owner} ${terms.ttlMs} ${target.weight} ${target.mode} ` +

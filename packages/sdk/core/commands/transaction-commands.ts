@@ -33,7 +33,7 @@ import {
   type WritingCommands,
 } from "./work.ts";
 
-/** The command at `index` failed after the earlier ones ran. A retry that finds this failure gets no `reason`. */
+/** The command at `index` failed after the earlier ones ran. `reason` is undefined if a retry reports the failure. */
 export interface BatchFailure {
   readonly status: "failed";
   readonly index: number;

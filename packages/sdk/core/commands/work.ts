@@ -39,8 +39,8 @@ export const WRITE_ONCE_STATUSES = ["written", "uncertain", "lost"] as const;
 export type WritingCommands = { readonly reportsRetries: Store["reportsRetries"] };
 
 /**
- * Work piggybacked on an acquire or release to save a round trip. The script calls the lock's acquire or release and
- * returns a pair: the lock's reply and its own.
+ * Work piggybacked on an acquire or release to save a round trip. The script runs the acquire or release itself and
+ * returns a pair: that operation's reply and the work's result.
  */
 export interface Work {
   readonly script: Script;
@@ -57,7 +57,7 @@ export interface WorkScripts {
   release(work: Work, ...release: ReleaseArguments): Promise<ReleasedWith<Reply>>;
 }
 
-/** Runs piggybacked scripts on a namespace's locks. Used by `calls/work.ts` to acquire and release leases. */
+/** Returns functions that acquire or release a lock in this namespace with piggybacked work (see `calls/work.ts`). */
 export function workScripts(
   store: Store,
   namespace: string,

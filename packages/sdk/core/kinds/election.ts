@@ -140,8 +140,9 @@ export function election(context: LocksContext, name: string): Election {
         const leader = await findLeader(end.signal);
         if (first || leader?.fence !== known) yield leader;
         known = leader?.fence;
-        // If the lease expires before the next regular poll, poll shortly after it expires. That normally means the
-        // leader is dead, because a live one renews long before. Jitter keeps observers from polling simultaneously.
+        // If the lease is due to expire before the next regular poll, poll shortly after the expiry instead. A lease
+        // that close to expiring normally means the leader is dead, because a live leader renews much earlier. Jitter
+        // keeps observers from polling simultaneously.
         const spread = randomFraction(clock);
         const leaseMs = leader ? Math.max(leader.expiresAt - clock.wall(), 0) : Number.POSITIVE_INFINITY;
         const pauseMs = Math.min(
