@@ -13,7 +13,7 @@ export type LeaseMode = "exclusive" | "shared";
 
 /**
  * The result of `release()`: the lease was still held (`released`), had already expired (`expired`), or had been
- * force-released or stolen (`lost`). If neither the holder's clocks nor the server noticed an expiration, the result is
- * `released`, because no other client can have replaced the lease.
+ * force-released or stolen (`lost`). An expiration that neither the holder's clocks nor the server noticed counts as
+ * `released`, because no other client can have taken the lock.
  */
 export type ReleaseOutcome = "released" | "expired" | "lost";

@@ -33,11 +33,11 @@ const ABORT_WAIT_MS = 50;
  * Whether a request timed out because the clock was behind.
  *
  * A deployed Worker's clock is frozen during computation, and timers start from that stale time. After 20 seconds of
- * computation, a 5-second timeout fires immediately. The timer doesn't look late, because the clock shows the time the
- * timer was due.
+ * computation, a 5-second timeout fires immediately. The timer doesn't look late, because the clock then shows the
+ * timer's due time.
  *
- * To detect this, wait for the aborted request to settle. That counts as I/O, so a stale clock jumps forward, as far as
- * the next timer.
+ * To detect this, wait for the aborted request to settle. The wait counts as I/O, which makes a stale clock jump
+ * forward, up to the time when the next timer is due.
  */
 export async function wasClockBehind(
   clock: Clock,

@@ -23,8 +23,8 @@ export interface ScriptServer {
 }
 
 /**
- * Matches errors that reject {@link KEY_LOCKING}. Redis 7, Valkey, and Kvrocks report the flag; older servers fail to
- * compile the script.
+ * Matches the errors from servers that don't support {@link KEY_LOCKING}. Redis 7, Valkey, and Kvrocks report an
+ * unknown flag. Older servers fail to compile the script.
  */
 export const REFUSES_KEY_LOCKING: RegExp =
   /unexpected flag in script shebang|unknown flag given|error compiling script/i;
@@ -98,7 +98,10 @@ function mayLockKeys(traits: ServerTraits, script: Script): boolean {
   return !script.plain && !(traits.refusesKeyLocking ?? traits.plain) && !traits.unlocked?.has(script.digest);
 }
 
-/** Detects and records a rejection of key locking, for this script or all scripts. */
+/**
+ * Returns true if `error` means that the server rejected key locking. In that case, also turns key locking off in
+ * `traits`, either for this script or for all scripts.
+ */
 function recordKeyLockingRejection(traits: ServerTraits, script: Script, error: string): boolean {
   if (REFUSES_KEY.test(error)) traits.unlocked = new Set(traits.unlocked).add(script.digest);
   else if (REFUSES_KEY_LOCKING.test(error)) traits.refusesKeyLocking = true;

@@ -121,7 +121,10 @@ const RULES: readonly Rule[] = [
   },
 ];
 
-/** Matches the generic ERR code and the prefix that Redis 6.2 and Upstash add to command errors inside scripts. */
+/**
+ * Matches two prefixes: the generic ERR code, and the text that Redis 6.2 and Upstash add when a command fails inside a
+ * script.
+ */
 const WRAPPING = /^(ERR )?(Error running script[^:]*: (@?user_script: ?\d+: )*-?(ERR )?)?/;
 
 function classify(line: string): (Rule & { readonly match: string; readonly rest: string }) | undefined {
@@ -155,8 +158,8 @@ export function refusesAllCommands(line: string): boolean {
 }
 
 /**
- * Decides whether to retry based on the outcomes of a command and its follow-up. After the final attempt, the server's
- * error is treated as the response.
+ * Decides whether to retry, given the outcomes of a command and the follow-up command sent with it. If the server
+ * returned a retryable error but no attempts remain, that error (`otherwise`) becomes the response.
  */
 export function combineOutcomes([first, next]: readonly SendOutcome[]): TryOutcome<Replies> {
   if (!first) return { retry: "network", text: "there was no reply" };
@@ -181,8 +184,8 @@ function missingPermission(line: string): string {
 const SENTENCE_WORD = /^\(?(?!password|pwd|secret)([a-z-]+('[st])?|\d+|…)?[).,:;!?]*$/i;
 
 /**
- * Returns the start of a server error, up to the first token that isn't plain prose. The rest could include a proxy's
- * database credentials in any format.
+ * Returns the start of a server error, stopping before the first word that isn't plain prose. If the error comes from a
+ * proxy, the rest could contain database credentials in any format.
  */
 export function safeServerMessage(line: string, sent: readonly string[]): string {
   const words = redact(line, sent).split(" ");

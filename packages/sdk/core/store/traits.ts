@@ -1,6 +1,6 @@
 import { UPSTASH } from "./credentials.ts";
 
-/** Known server capabilities and state, which stores for the same server can share. */
+/** A server's known capabilities and state. Stores on one server can share this. */
 export interface ServerTraits {
   /** Whether the server rejects the `KEY_LOCKING` line. */
   refusesKeyLocking?: boolean;

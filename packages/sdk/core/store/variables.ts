@@ -23,8 +23,9 @@ const VERCEL_VARIABLES: Credentials = { url: "KV_REST_API_URL", token: "KV_REST_
 const SHORT_VARIABLES: Credentials = { url: "UPSTASH_REDIS_URL", token: "UPSTASH_REDIS_TOKEN" };
 
 /**
- * Finds the database by checking Upstash's environment variables, Vercel's, Vercel's with a prefix, and finally
- * Upstash's without `REST`. Pairs are never mixed, since they may belong to different databases.
+ * Finds the database by checking these pairs of environment variables in order: Upstash's pair, Vercel's pair, Vercel's
+ * pair with a prefix, and Upstash's pair without `REST` in the names. The URL and token always come from the same pair,
+ * since two pairs may belong to different databases.
  *
  * @throws HoldfastError `invalid-argument` if a pair is incomplete, multiple prefixed databases exist, or a database
  * found through a fallback differs from `HOLDFAST_REDIS_URL`.
@@ -52,7 +53,10 @@ function hostOf(url: string): string | undefined {
   }
 }
 
-/** Finds Vercel's variables under a prefix, which Vercel asks for when a database is connected to a project. */
+/**
+ * Finds Vercel's variables when their names have a prefix. Vercel prompts for a prefix when a user connects a database
+ * to a project.
+ */
 function findPrefixed(variables: object): FoundCredentials | undefined {
   const names = variableNames(variables).filter((name) => name.endsWith(`_${VERCEL_VARIABLES.url}`));
   const [url, ...others] = names;

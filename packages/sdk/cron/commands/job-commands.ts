@@ -22,8 +22,8 @@ import { createReader, type Reader } from "./job-reader.ts";
 import { beginScript, finishScript, removeJobScript, reopenScript } from "./scripts.generated.ts";
 
 /**
- * Creates job commands without performing I/O. They don't support `once` keys, so the `once` scripts stay out of
- * bundles.
+ * Creates job commands without performing I/O. These commands don't support `once` keys, which keeps the `once` scripts
+ * out of bundles that only run jobs.
  */
 export function jobCommands(store: Store, namespace: string, locks?: InspectsLocks): CronCommands {
   if (isCronStore(store)) {
@@ -107,7 +107,8 @@ async function reopen(
   { task, force }: { readonly task: Task; readonly force: boolean },
   options: RunOptions,
 ): Promise<Reopened> {
-  // A killed run stays recorded as running until its deadline. Only its lock reveals that it ended.
+  // If a run's process is killed, the run stays recorded as running until its deadline. Only the lock shows that the
+  // run has ended, so read the task through `reader`, which also checks the lock.
   const [found] = (await reader.tasks([task], false, options)).found;
   const abandonedId = found?.record.state === "abandoned" ? found.runId : "";
   return decodeReopen(

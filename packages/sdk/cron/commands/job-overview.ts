@@ -7,7 +7,7 @@ import { createJobList } from "./job-list.ts";
 import { createReader } from "./job-reader.ts";
 
 /**
- * Exposes the job list and lookup by name for the lock service, which controls when to scan.
+ * Lets the lock service list jobs and read them by name as separate steps, so the service decides when to scan.
  *
  * @param locks - The runs' locks, if they're in a different store.
  */

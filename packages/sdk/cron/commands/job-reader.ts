@@ -46,8 +46,8 @@ export function createReader(store: Store, namespace: string, locks: InspectsLoc
 }
 
 /**
- * Returns the actual state of a run that the history shows as running. The task record is written first, so an
- * interrupted script or crash can leave the history stale.
+ * Returns the actual state of a run that the history shows as running. The history can be stale after an interrupted
+ * script or a crash, because it's written after the task record.
  *
  * @param task `undefined` if the run has ended and the history is accurate.
  */

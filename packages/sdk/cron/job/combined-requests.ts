@@ -11,8 +11,8 @@ import { isUnsupportedCommand } from "./legacy.ts";
 import { type JobRequests, needsLock, separateRequests } from "./requests.ts";
 
 /**
- * Sends begin in the same request as acquire, and finish in the same request as release. Lock waits and retries still
- * use one request per step.
+ * Sends `begin` in the same request as `acquire`, and `finish` in the same request as `release`. When the call waits
+ * for the lock or retries, each step is still a separate request.
  */
 export function combinedRequests(
   context: Context,
@@ -23,8 +23,8 @@ export function combinedRequests(
   const separate = separateRequests(context, plan);
   // A per-occurrence lock is in a different cluster slot from the job's records.
   if (plan.params.lock === "task" && !hasOneSlot(database.store)) return separate;
-  // A begin uses up an attempt even if its response is lost. If only one attempt is allowed, use separate requests, so
-  // that begin is sent only after the store has responded to an earlier request.
+  // A `begin` command uses up an attempt even if its response is lost. So if only one attempt is allowed, use separate
+  // requests. Then `begin` isn't sent until the store has responded to an earlier request.
   if (plan.params.attempts === 1) return separate;
   let canCombine = true;
 
@@ -65,7 +65,7 @@ export function combinedRequests(
   function combinedFinish({ lease, finish: finishAlone }: Began, round: number): Finish {
     const attempt = attemptFields(context, plan, lease.fence, round);
     return async (record, options, beforeRelease) => {
-      // Don't release the lock along with the finish if a retry may follow, because the retry needs the lease.
+      // If a retry may follow, send `finish` without releasing the lock, because the retry needs the lease.
       const mayRetry = record.state !== "succeeded" && plan.backoff !== undefined;
       if (mayRetry || !canCombine) return finishAlone(record, options);
       const finish = finishWithRelease(lease, finishAlone, async (sent, ...release) => {

@@ -83,7 +83,10 @@ function warnGuessedZone({ task }: ParsedRun): void {
   );
 }
 
-/** Reopens the occurrence for `force`. A run in progress isn't reopened, so this delivery then finds it running. */
+/**
+ * Implements `force` by reopening the occurrence so that it can run again. An occurrence that's still running isn't
+ * reopened, and this delivery goes on to treat it as running.
+ */
 async function reopen(context: Context, { task, plan, fingerprint }: ParsedRun): Promise<void> {
   const { commands } = context;
   if (!commands.reopen)

@@ -14,7 +14,7 @@ export interface Delivery {
   readonly schedule: Schedule | undefined;
   /** Parsed from `firedBy`. */
   readonly fired: Schedule | undefined;
-  /** Time since the latest scheduled time. Set only if the call doesn't match one. */
+  /** Time since the latest scheduled time. Set only if the call doesn't match the schedule. */
   readonly lateMs?: number;
   /** Set if the call specified no time zone, and its timing suggests that the scheduler uses a non-default zone. */
   readonly isGuessed?: boolean;
@@ -64,8 +64,8 @@ function identifyExplicit(options: CronRunOptions, explicit: Occurrence): Delive
   const { scheduledAt } = explicit;
   const { declared, fired } = parseSchedules(options, scheduledAt === undefined ? "id" : "time");
   if (scheduledAt === undefined) return { occurrence: explicit, schedule: fired ?? declared, fired };
-  // Prefer the expression that fired, but only if it matches `scheduledAt`. A mismatch means it fired in an unspecified
-  // time zone, so the job's status must not use it.
+  // Prefer the expression that fired, but only if it matches `scheduledAt`. A mismatch means that the scheduler used an
+  // unknown time zone, so use the declared schedule for the job's status.
   const schedule = fired && matchTime(fired, scheduledAt) !== undefined ? fired : declared;
   const time = schedule && matchTime(schedule, scheduledAt);
   return { occurrence: occurrenceAt(time ?? scheduledAt), schedule, fired };

@@ -39,9 +39,9 @@ export interface CronRunOptions extends CommonOptions {
    */
   readonly skewMs?: number;
   /**
-   * How long after a scheduled time the run is considered missed, based on the scheduler's typical delay. The value
-   * persists until a run passes a different one. Range: 1,000 to 86,400,000 ms. Default: a minute, or twice the delay
-   * of recent runs if they start later, up to one schedule interval.
+   * How late a run can be before it counts as missed. Base it on the scheduler's typical delay. The value persists
+   * until a run passes a different one. Range: 1,000 to 86,400,000 ms. Default: a minute, or twice the delay of recent
+   * runs if they start later, up to one schedule interval.
    */
   readonly missedAfterMs?: number;
   /**
@@ -85,13 +85,13 @@ export interface CronRunOptions extends CommonOptions {
    */
   readonly throwOnFailure?: boolean;
   /**
-   * Called at the start of a run with the scheduled times that didn't succeed: the previous run's if it failed or
-   * crashed, and any since then that never started. Requires `schedule`. Runs concurrently with the job, and its errors
+   * Called at the start of a run with the scheduled times that didn't succeed: the previous run's time if it failed or
+   * crashed, and later times that never started. Requires `schedule`. Runs concurrently with the job, and its errors
    * are ignored.
    *
-   * Receives the first 100 missed times and detects gaps of up to 400 days (90 between runs identified by ID). A time
-   * may be reported again after a retry or crash. If a report is full, crashed runs and times since the previous run
-   * take priority.
+   * Receives the first 100 missed times. If there are more, crashed runs and times since the previous run take
+   * priority. Detects gaps of up to 400 days (90 days between runs identified by ID). A time may be reported again
+   * after a retry or crash.
    */
   readonly onMissed?: (missed: readonly Missed[]) => unknown;
   /** Shown in the history. Up to 1,024 characters of JSON. Don't include secrets. */

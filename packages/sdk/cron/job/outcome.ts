@@ -16,7 +16,7 @@ export type Outcome<T> = Named &
         readonly result: T;
         readonly attempt: number;
         readonly fence: number;
-        /** False if the success wasn't stored, so another delivery may run it again. */
+        /** False if the success wasn't stored, so another delivery may rerun the job. */
         readonly recorded: boolean;
         /** False if the result is too long or isn't JSON, so later deliveries only see that it succeeded. */
         readonly remembered: boolean;
@@ -35,7 +35,7 @@ export type Outcome<T> = Named &
         readonly endedAt: Date;
         /**
          * Time since the scheduled time. Set only if this call doesn't match `schedule` and isn't a duplicate of the
-         * successful call. Its work may remain undone, so `answerFor` and `requireDone` report an error.
+         * successful call. This call's work may not be done, so `answerFor` and `requireDone` report an error.
          */
         readonly lateMs?: number;
       }
@@ -44,7 +44,7 @@ export type Outcome<T> = Named &
         readonly why: "running" | "overlap" | "too-soon";
         /**
          * How long to wait before redelivering. For `running`, the time until that run's deadline. For `overlap` and
-         * `too-soon`, the time until this occurrence can start, after those skipped before it.
+         * `too-soon`, the time until this occurrence's turn. Earlier skipped ones go first.
          */
         readonly retryAfterMs?: number;
       }
@@ -71,8 +71,8 @@ export type Outcome<T> = Named &
 type WithoutNames<T> = T extends unknown ? Omit<T, "job" | "occurrence"> : never;
 
 /**
- * A call within this time of a successful run counts as its duplicate, even if both are far behind schedule. Machines
- * that share a crontab fire together.
+ * A call within this time of a successful run counts as a duplicate of that run, even if both are far behind schedule.
+ * This covers machines that share a crontab, which all fire at about the same time.
  */
 const DUPLICATE_WINDOW_MS = 15 * MINUTE_MS;
 
@@ -103,8 +103,8 @@ export function toOutcome<T>(
       const { remembered, attempt, endedAt, waited } = runResult;
       const result = decodeResult(runResult.result, runResult.resultTypes) as T | undefined;
       if (waited) return { outcome: "waited", result, remembered, attempt };
-      // An occurrence without `scheduledAt` isn't shared with a scheduled run, so the success that this call found must
-      // come from a duplicate of this call.
+      // A call that's off schedule can find the success of an unrelated, scheduled run. That can't happen if the
+      // occurrence has no `scheduledAt`, so in that case the success must come from a duplicate of this call.
       const isDuplicate =
         run.occurrence.scheduledAt === undefined || Math.abs(wallMs - endedAt) < DUPLICATE_WINDOW_MS;
       return {

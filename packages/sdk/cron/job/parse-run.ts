@@ -100,8 +100,8 @@ function createPlan(input: CronRunOptions, task: JobTask, firing: Firing, wallMs
     budget: {
       ...plan.budget,
       waiting: maxWaitRequests ?? plan.budget.waiting,
-      // During an outage, retries are normally spread over the whole wait. A wrapper's default wait is long enough for
-      // another run to finish, which would put them minutes apart, so spread them over `JOB_START_MS`.
+      // During an outage, retries are normally spread over the whole wait. But a wrapper's default wait is long enough
+      // for another run to finish, so the retries would be minutes apart. Spread them over `JOB_START_MS` instead.
       ...(origin.waitsUntilNextTime && { outageMs: JOB_START_MS }),
     },
     waitMs: Math.min(plan.waitMs, longestWaitMs(firing, wallMs)),
@@ -111,7 +111,10 @@ function createPlan(input: CronRunOptions, task: JobTask, firing: Firing, wallMs
   };
 }
 
-/** Raises an interval job's default `lockAtMostForMs` to `lockAtLeastForMs`, which isn't allowed to exceed it. */
+/**
+ * For an interval job, raises the default `lockAtMostForMs` to `lockAtLeastForMs` if needed. Otherwise, a long
+ * `lockAtLeastForMs` would be rejected for exceeding `lockAtMostForMs`.
+ */
 function intervalDefaults({ lockAtLeastForMs = 0, lockAtMostForMs }: CronRunOptions, { isTick }: Firing) {
   if (!isTick || lockAtMostForMs !== undefined) return {};
   checkMs("lockAtLeastForMs", lockAtLeastForMs, 0, DAY_MS);
