@@ -89,7 +89,8 @@ const RESERVED = "-";
  * Returns the name to pass to `locks`. Web Locks allows an empty name but `locks` doesn't, so the empty name becomes
  * `RESERVED`. Other names are unchanged.
  *
- * @throws RangeError if the name is too long. Hashing would work for locking, but `query()` couldn't return the name.
+ * @throws RangeError if the name is too long. Long names aren't hashed to fit, because `query()` couldn't return the
+ * original name.
  */
 export function nameInLocks(name: string): string {
   if (name.length > MAX_NAME_LENGTH)

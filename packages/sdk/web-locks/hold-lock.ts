@@ -39,8 +39,9 @@ class GrantedLock implements Lock {
 const PATIENCE_MS = 750;
 
 /**
- * Runs the callback, releases the lease once its result settles, and then settles the request with that result. If the
- * lease is lost, the request rejects immediately. The callback keeps running, but its result is ignored.
+ * Runs the callback and waits for its result to settle. Then releases the lease and settles the request with that
+ * result. If the lease is lost first, the request rejects immediately, and the callback keeps running but its result is
+ * ignored.
  */
 export function holdLock(
   queue: ManagerQueue,
@@ -54,8 +55,8 @@ export function holdLock(
   const { fence } = lease;
   let settled = false;
   const stopKeepAlive = keepAlive(lease);
-  // If the callback blocks the thread until the lease expires, `signal` must read as aborted even before any timer
-  // fires.
+  // The callback could block the thread until the lease expires, so that no timer gets to fire. Check the lease
+  // whenever `signal` is read, so `signal` still reports the loss.
   guardSignal(lost.signal, () => void lease.signal.aborted);
   lease.signal.addEventListener("abort", onLost, { once: true });
   if (lease.signal.aborted) onLost();
@@ -84,8 +85,8 @@ export function holdLock(
     if (settled) return;
     stop();
     reportLoss(why, cause);
-    // A lease that's still valid only has an aborted signal if the client is closing. Don't release it in that case, so
-    // the callback can finish.
+    // If the signal has aborted but the lease is still valid, the client is closing. Keep the lease so the callback can
+    // finish.
     if (lease.signal.aborted && lease.remainingMs() > 0) return;
     // Stops the renewal, and releases the lease if it still exists.
     lease.release().catch(() => {});
@@ -99,7 +100,8 @@ export function holdLock(
   }
 
   async function end(settleRequest: () => void): Promise<void> {
-    // If the store doesn't respond, the release continues in the background and the lock isn't reported as lost.
+    // If the store doesn't respond, stop waiting and let the release continue in the background. Don't report the lock
+    // as lost in that case.
     const released = queue.add(() => lease.release()).catch(() => "released");
     const outcome = await raceTimeout(systemClock, PATIENCE_MS, released, undefined);
     if (settled) return;
@@ -110,10 +112,10 @@ export function holdLock(
   }
 }
 
-/** Calls the callback as Web IDL specifies: without `this`, and with thrown errors as rejections. */
+/** Calls the callback as Web IDL specifies: `this` is undefined, and a thrown error becomes a rejected promise. */
 export function invoke(callback: (lock: Lock | null) => unknown, lock: Lock | null): Promise<unknown> {
-  // This function isn't `async`, because its promise would then settle later, and the manager's next call could be
-  // queued ahead of the release.
+  // Don't make this function `async`. Its promise would settle later, which could let the manager's next call enter the
+  // task queue ahead of the release.
   try {
     return Promise.resolve(callback(lock));
   } catch (error) {

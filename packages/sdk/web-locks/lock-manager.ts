@@ -62,7 +62,10 @@ export function createLockManager(locks: LocksBelow, options?: LockManagerOption
   }) as LockManager;
 }
 
-/** The store's maximum page size. Each page costs a request, and the database may contain many unrelated keys. */
+/**
+ * The largest page size that the store allows. Large pages save requests, because listing locks may have to scan many
+ * unrelated keys.
+ */
 const LIMIT = 1000;
 
 /** Returns the namespace's held and pending locks. The snapshot isn't atomic. */

@@ -12,7 +12,7 @@ export interface LockManagerOptions {
    */
   readonly ttlMs?: number | undefined;
   /**
-   * How long a lock stays reserved for the next waiter to confirm it. A crashed waiter stalls the queue for this long.
+   * How long the next waiter has to claim a lock reserved for it. A crashed waiter stalls the queue for this long.
    * Range: 100 to 60,000 ms. Defaults to the setting on `locks`, usually 2,000.
    */
   readonly claimMs?: number | undefined;

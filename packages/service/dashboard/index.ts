@@ -1,8 +1,8 @@
 import { type Context, type Env, Hono } from "hono";
 
 /**
- * Restricts scripts and requests to this origin. Lock names and metadata come from untrusted clients. Even if they were
- * rendered as markup, they couldn't run code or send data elsewhere.
+ * Restricts scripts and requests to this origin, because lock names and metadata come from untrusted clients. Even if a
+ * page rendered one as markup, the markup couldn't run code or send data elsewhere.
  */
 const POLICY =
   "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'";

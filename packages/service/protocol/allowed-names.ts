@@ -6,7 +6,9 @@ export interface AllowedNames {
   readonly names?: readonly string[] | undefined;
 }
 
-/** Compares names by UTF-16 code unit without Unicode normalization, as the store does. */
+/**
+ * Whether the caller can access `name`. Like the store, this compares UTF-16 code units without Unicode normalization.
+ */
 export function mayName(allowed: AllowedNames, name: string): boolean {
   return mayPrefix(allowed, name) || allowed.names?.includes(name) === true;
 }

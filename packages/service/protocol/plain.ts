@@ -45,8 +45,8 @@ export interface ProblemBody extends WaitFields {
 }
 
 /**
- * The permissions an API key or JWT can have. In order: acquire and release locks, inspect and watch locks, steal a
- * lock from its holder, and force release locks and manage keys.
+ * The permissions an API key or JWT can have: `acquire` (acquire and release locks), `read` (inspect and watch them),
+ * `take-over` (steal them), and `admin` (force release them and manage keys).
  */
 export const SCOPES = ["locks:acquire", "locks:read", "locks:take-over", "locks:admin"] as const;
 /** An API key or token permission. */
@@ -118,8 +118,8 @@ export const PROBLEMS = {
 } as const;
 
 /**
- * The `LockTimeoutError` fields included in error responses, with descriptions. All are integers. Adding one here is
- * the only change the service needs.
+ * Describes the `LockTimeoutError` fields that error responses include. All are integers. To include another field, you
+ * only need to add it here.
  */
 export const WAIT_FIELDS = {
   freeInMs:

@@ -47,7 +47,10 @@ export const within = ({ min, max }: Range) => z.int().min(min).max(max);
 
 export const ttlMs = within(LIMITS.ttlMs);
 export const fence = z.int().min(1).openapi({ example: 1_795_256_582_079_548 });
-/** A page cursor: a 64-bit number preceded by the pattern `before`, or a string matching the pattern `other`. */
+/**
+ * Builds the schema for a page cursor. A cursor is a 64-bit number whose prefix matches the regex `before`. If the
+ * regex `other` is given, a cursor can match that instead.
+ */
 const cursorSchema = (before = "", other = "") => {
   const pattern = new RegExp(`^${before}(\\d{1,20})$${other && `|^${other}$`}`);
   return z
@@ -60,9 +63,15 @@ const cursorSchema = (before = "", other = "") => {
     .describe("The cursor returned with the previous page.");
 };
 export const keyCursor = cursorSchema();
-/** A dot followed by an offset into the job list, or a SCAN cursor for finding jobs that aren't in that list. */
+/**
+ * A job cursor has two forms. A dot followed by a number is an offset into the job list. A plain number is a SCAN
+ * cursor, used to find jobs that aren't in that list.
+ */
 export const jobCursor = cursorSchema("\\.?");
-/** A SCAN cursor, prefixed with the node number in a quorum. Sorted lists use a position or name instead. */
+/**
+ * For an unsorted list, this is a SCAN cursor, prefixed with the node number if the service uses a quorum. For a sorted
+ * list, it's an offset or the previous page's last name.
+ */
 export const lockCursor = cursorSchema("(?:\\d{1,2}\\.)?", "after-[\\w-]+");
 const ISO_8601 = /^\d{4}-\d\d-\d\d(?:T\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:?\d\d))?$/i;
 /** Milliseconds since the epoch. */

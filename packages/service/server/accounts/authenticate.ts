@@ -67,7 +67,10 @@ export const signedIn: MiddlewareHandler<ServiceEnv> = async (c, next) => {
 
 /** Requests are allowed if the rate limiter takes longer than this. */
 const TIMEOUT_MS = 1000;
-/** How long a rejection is cached. Kept short because a sliding window frees capacity continuously. */
+/**
+ * How long a rate-limit rejection is cached. It's short because a sliding window frees capacity continuously, so the
+ * caller may soon be under the limit again.
+ */
 const BLOCKED_MS = 1000;
 
 const limiters = /* @__PURE__ */ mapPerService<Ratelimit>(500);
@@ -75,9 +78,9 @@ const limiters = /* @__PURE__ */ mapPerService<Ratelimit>(500);
 const refusals = /* @__PURE__ */ mapPerService<{ readonly since: number; readonly reset: number }>(1000);
 
 /**
- * Enforces the caller's rate limit. If the database doesn't respond, the request is allowed, because wrongly rejecting
- * a renewal would lose the lease. Requests that need that database then fail with the real cause, and quorum locks keep
- * working.
+ * Enforces the caller's rate limit. If the rate limiter's database doesn't respond, the request is allowed, because
+ * wrongly rejecting a renewal would lose the lease. A request that needs the same database then fails with the real
+ * cause instead of a rate-limit error. Quorum locks keep working.
  *
  * @returns The draft-ietf-httpapi-ratelimit-headers headers, or none if there's no limit.
  */

@@ -102,7 +102,10 @@ export class Api {
   }
 }
 
-/** The proxy requires its own sign-in, which may have expired. The API key is still valid. */
+/**
+ * The error for when a proxy requires its own sign-in, possibly because the user's session with the proxy expired. The
+ * API key is still valid.
+ */
 function signOnNeeded(): ApiError {
   return new ApiError(
     0,

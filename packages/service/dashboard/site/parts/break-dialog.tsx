@@ -25,7 +25,7 @@ export function BreakDialog({ session, lock, holder, onClose, onBroken }: Props)
     let ended = 0;
     for (const { hash } of shown) {
       const { broken } = await session.api.send<BreakAnswer>("DELETE", buildPath("locks", lock.name), {
-        // A stable ID lets a retry after a lost response still report the lease as revoked.
+        // If the response is lost, a retry sends the same ID, so the service still reports the lease as revoked.
         attemptId: `break:${hash}`,
         holder: hash,
         ...(reason !== "" && { reason }),

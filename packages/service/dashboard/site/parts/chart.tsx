@@ -30,7 +30,7 @@ interface Props {
   readonly to: number;
   /** The y-axis, from 0 to `most`. If omitted, the chart is as tall as its children. */
   readonly values?: { readonly most: number; readonly format: (value: number) => string };
-  /** Positioned by `--x`, from 0 to 1. `data-tip` sets a child's tooltip. */
+  /** Each child sets its horizontal position with the CSS variable `--x` (0 to 1), and its tooltip with `data-tip`. */
   readonly children: ComponentChildren;
 }
 

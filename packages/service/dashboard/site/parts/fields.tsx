@@ -32,7 +32,10 @@ interface SearchProps {
   readonly placeholder?: string;
 }
 
-/** Debounces input into `choices`, and stays in sync if something else, such as a link, changes the value. */
+/**
+ * A search field that writes its value to `choices` when the user pauses typing. If something else, such as a link,
+ * changes the value in `choices`, the field updates to match.
+ */
 export function Search({ choice, label, most, placeholder }: SearchProps) {
   const chosen = choices.value[choice] ?? "";
   const typed = useSignal(chosen);

@@ -14,7 +14,7 @@ export function count(value: number): string {
   return integers.format(value);
 }
 
-/** 850 ms, 4.2 s, 38 s, 4 min, 4 min 03 s, 2 h 05 min, 3 d 4 h. */
+/** Formats a duration. Examples: 850 ms, 4.2 s, 38 s, 4 min, 4 min 03 s, 2 h 05 min, 3 d 4 h. */
 export function duration(ms: number): string {
   if (ms < 1000) return `${Math.max(0, Math.round(ms))} ms`;
   if (ms < 10_000) return `${Math.floor(ms / 100) / 10} s`;
@@ -80,7 +80,10 @@ const SHAPELESS = new RegExp(
   "u",
 );
 
-/** Splits a string at invisible characters. Each odd-indexed part is one such character, shown as its code point. */
+/**
+ * Splits a string at invisible characters. The parts at even indexes are ordinary text. Each part at an odd index is
+ * the code point of one invisible character.
+ */
 export function shaped(value: string): string[] {
   return value.split(SHAPELESS).map((part, index) => (index % 2 === 0 ? part : codePoint(part)));
 }

@@ -1,7 +1,7 @@
 import type { LockPageBody } from "../../../protocol/index.ts";
 import { since } from "./values.tsx";
 
-/** The list shows no notice if the last scan is newer than this. */
+/** If the last scan was at least this long ago, the list warns that locks may be missing. */
 const RECENT_MS = 30_000;
 
 /** Warns if the list may be incomplete. */

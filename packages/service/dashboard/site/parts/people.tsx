@@ -11,7 +11,7 @@ import { Fact, useFolded } from "./view.tsx";
 type Holder = InspectionBody["holders"][number];
 type Waiter = InspectionBody["waiters"][number];
 
-/** How many rows to show at first. The others are collapsed to leave room for the rest of the page. */
+/** How many rows to show initially. Additional rows are collapsed so they don't fill the page. */
 const FIRST = 5;
 
 interface HolderListProps {

@@ -35,7 +35,9 @@ export function Metadata({ value }: { value: unknown }) {
   );
 }
 
-/** Displays an error without its trailing whitespace, which is only significant in names and values. */
+/**
+ * Displays an error with trailing whitespace removed. That whitespace matters in names and values, but not in errors.
+ */
 export function ErrorText({ error }: { error: string }) {
   const lines = error.trimEnd().split("\n");
   return <Metadata value={lines.map((line) => line.trimEnd()).join("\n")} />;
@@ -62,7 +64,7 @@ interface WhoProps {
   readonly actor?: string | undefined;
 }
 
-/** Identifies a holder or waiter by host or key, if known, and by attempt hash. */
+/** Displays a holder's or waiter's attempt hash, preceded by its name (such as a host) and actor, if known. */
 export function Who({ hash, metadata, actor }: WhoProps) {
   const names = [...new Set([nameInMetadata(metadata), actor])].filter((name) => name !== undefined);
   return (

@@ -8,7 +8,7 @@ import { duration, plain, plural, time } from "./format.ts";
 import { Legend, Mark } from "./marks.tsx";
 
 const MAX_LANES = 10;
-/** Show only a few waits, since they look alike and the queue below lists them. */
+/** The chart shows only a few waiters, because their bars look alike and the queue below already lists them. */
 const MAX_WAITS = 3;
 
 const MINUTE_MS = 60_000;

@@ -34,7 +34,10 @@ const clock = createFormat({ hour: "2-digit", minute: "2-digit" });
 interface Shape {
   readonly rows: number;
   readonly columns: number;
-  /** Returns a slot's start time, given that the last row or column contains `end`. */
+  /**
+   * Returns the start time of the slot at `row` and `column`. The calendar is positioned so that its last row or column
+   * contains the time `end`.
+   */
   from(end: number, row: number, column: number): number;
   /** @param from - The row's first slot. */
   rowLabel(from: number): string;

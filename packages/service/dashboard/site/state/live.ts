@@ -9,7 +9,7 @@ const FIRST_RETRY_MS = 500;
 const LAST_RETRY_MS = 15_000;
 /** The service sends keepalive comments more often than this, so a longer silence means the stream is dead. */
 const SILENCE_MS = 45_000;
-/** The stream stays open if the tab is hidden for less than this. */
+/** The stream closes after the tab has been hidden for this long. */
 const HIDDEN_MS = 20_000;
 /**
  * A stream that closes sooner than this counts as a failure. Closing later is normal, because edge platforms routinely

@@ -1,8 +1,8 @@
 import type { Run } from "./runs.ts";
 
 // The service can't start jobs, so the dashboard shows how to start one manually. The instructions always specify the
-// occurrence. If the user imitated the scheduler's request instead, it could be attributed to a different occurrence,
-// and the work would run twice.
+// occurrence to run. A request that just imitated the scheduler's could be attributed to a different occurrence, and
+// the work would then run twice.
 
 /** One way to start runs manually, with a copyable line for each run. */
 export interface Way {

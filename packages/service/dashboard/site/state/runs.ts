@@ -49,7 +49,9 @@ function hasFailed(state: RunState | null): boolean {
   return state === "failed" || state === "abandoned";
 }
 
-/** Returns the latest run's state, or `missed` if the job is overdue and that run didn't fail. */
+/**
+ * Returns the state of the job's latest run. If the job is overdue, returns `missed` instead, unless that run failed.
+ */
 export function stateOfJob({
   overdue,
   runs = [],

@@ -131,7 +131,10 @@ export function LockView({ session, name }: { session: Session; name: string }) 
   );
 }
 
-/** Whether to look the name up as a `once` key. False for an ordinary lock that's in use, which saves the lookup. */
+/**
+ * Whether this name could belong to a `once` key. Returns false for an ordinary lock that's in use, so the page can
+ * skip the key lookup.
+ */
 function mayBeKey({ name, kind }: InspectionBody): boolean {
   return kind === undefined || keyOfLock(name) !== undefined;
 }

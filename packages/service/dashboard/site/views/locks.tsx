@@ -143,7 +143,7 @@ interface Filter {
   readonly prefix: string;
   readonly contains: string;
   readonly kind: string;
-  /** A name from the holder's metadata, its key label, or a prefix of its hash. */
+  /** Matches a holder by the name in its metadata, the label of its API key, or a prefix of its hash. */
   readonly holder: string;
   readonly queue: string;
   readonly sort: Sort;

@@ -49,7 +49,10 @@ function ByKey({ session }: { session: Session }) {
   );
 }
 
-/** The caller field may contain a bearer token, so it's hashed locally and never sent or put in the URL. */
+/**
+ * The form's Caller field may contain a bearer token. The browser hashes the field's value, and never sends the
+ * original or puts it in the URL.
+ */
 function ByRequest({ session }: { session: Session }) {
   const keys = useSignal<readonly string[] | null>(null);
   const { wrong, submit } = useSending(async (form) => {
