@@ -16,8 +16,8 @@ const ASSIGNED_NAMES = new RegExp(String.raw`^([ \t]*(?:export[ \t]+)?)(${NAME})
  * Reads variables from a `--connection` file. Uses dotenv because Node's built-in parser drops the line after an
  * indented comment.
  *
- * @throws Failure if the file is unreadable or a line with a Holdfast setting can't be parsed. Skipping such a line
- * isn't safe: without the namespace, for example, the command would acquire a different lock than other clients.
+ * @throws Failure if the file is unreadable, or if it has a Holdfast setting that can't be parsed. Skipping the setting
+ * wouldn't be safe. For example, without its namespace, the command would acquire a different lock than other clients.
  */
 export function readConnectionFile(file: string): Record<string, string> {
   let text: string;
@@ -62,14 +62,16 @@ function parseVariables(text: string): Record<string, string> {
 function findSetting(line: string): string | undefined {
   const [, start = "", value = ""] = /^([^#=]*)([^#]*)/.exec(line) ?? [];
   const words = [...(value.match(LATER_NAMES) ?? []), ...(start.match(WORDS) ?? [])];
-  // Near misses count too, such as `holdfast_namespace` or `env.HOLDFAST_NAMESPACE`, so they aren't silently ignored.
+  // Also match near misses, such as `holdfast_namespace` or `env.HOLDFAST_NAMESPACE`, so that they aren't silently
+  // ignored.
   return words
     .flatMap((word) => [word, ...word.toUpperCase().split(/\W/)])
     .find((name) => isHoldfastVariable(name) || isDedicatedDatabaseVariable(name));
 }
 
 /**
- * Whether the line's setting was parsed. The parser skips invalid lines, and an unclosed quote swallows later lines.
+ * Whether the parser read this line's setting. It can miss a setting in two ways: it skips invalid lines, and after an
+ * unclosed quote, it treats later lines as part of the quoted value.
  */
 function isUnderstood(line: string, name: string, variables: Record<string, string>): boolean {
   const alone = parseVariables(line)[name];
@@ -87,7 +89,7 @@ function detectEncoding(bytes: Uint8Array): string {
   const [first, second] = bytes;
   if (first === 0xff && second === 0xfe) return "utf-16le";
   if (first === 0xfe && second === 0xff) return "utf-16be";
-  // There's no byte-order mark, but in UTF-16, one byte of each ASCII character is NUL.
+  // Without a byte-order mark, detect UTF-16 by looking for a NUL byte. Every ASCII character in UTF-16 has one.
   if (first !== 0 && second === 0) return "utf-16le";
   return first === 0 && second !== 0 ? "utf-16be" : "utf-8";
 }

@@ -8,8 +8,8 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 /** The connection settings that only the CLI reads. */
 const CLI_CONNECTION = ["HOLDFAST_URL", "HOLDFAST_API_KEY", "HOLDFAST_REDIS_URL"];
 /**
- * Validated whenever they're set. Database variables not listed here may be meant for something else, so they're only
- * validated if Holdfast uses them.
+ * These variables are validated whenever they're set. Other database variables may be meant for something else, so
+ * they're validated only if Holdfast uses them.
  */
 const ALWAYS_VALIDATED = [...CLI_CONNECTION, UPSTASH_VARIABLES.url, UPSTASH_VARIABLES.token];
 

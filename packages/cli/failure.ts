@@ -3,7 +3,7 @@ import { HoldfastError } from "@holdfast/sdk";
 import { span } from "./output/text.ts";
 import { proxyHint } from "./proxy.ts";
 
-/** The CLI's own exit codes, following sysexits.h and flock(1). `-E` overrides the conflict code. */
+/** The CLI's own exit codes, based on sysexits.h and flock(1). The `-E` flag overrides `conflict`. */
 export const EXIT = {
   conflict: 1,
   usage: 64,

@@ -21,7 +21,10 @@ import { EXIT, Failure } from "./failure.ts";
 export interface OnceKeys {
   /** Returns only the keys that aren't free. */
   inspect(keys: readonly string[], options?: { withResult: boolean }): Promise<ExplainedKey[]>;
-  /** Clears a key, optionally only the attempt with this fencing token. The lock service records the reason. */
+  /**
+   * Clears a key. If `fence` is given, clears only the attempt with that fencing token. The lock service records
+   * `reason`.
+   */
   forget(key: string, reason: string, fence: number | undefined): Promise<ForgetResult>;
   /**
    * Whether the API key can read this lock or its `once` key. Call this before reading, because the service records

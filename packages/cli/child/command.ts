@@ -16,10 +16,11 @@ export interface ChildCommand {
 const maxOpenFiles = inheritedFileLimit();
 
 /**
- * Restores inherited settings for the child process. Node resets ignored signals and raises the open file limit at
- * startup, so a wrapper shell restores both and then executes the command.
+ * Returns a command line that restores the settings the child process should inherit. Node resets ignored signals and
+ * raises the open file limit at startup, so a wrapper shell restores both and then executes the command.
  *
- * @throws Failure if the command doesn't exist or isn't executable. Otherwise the shell would print its own error.
+ * @throws Failure if the command doesn't exist or isn't executable. Without this check, the wrapper shell would print
+ * its own error.
  */
 export function withInheritedSettings({ words, shell }: ChildCommand): readonly string[] {
   const command = shell && process.platform !== "win32" ? [...chooseShell(), "-c", ...words] : words;
@@ -36,9 +37,11 @@ export function withInheritedSettings({ words, shell }: ChildCommand): readonly 
 }
 
 /**
- * Returns `$SHELL` if it's bash, or else /bin/sh. A crontab with `SHELL=/bin/bash` expects bash syntax: dash would run
- * `job &>> log` in the background and report success. Any other `$SHELL` is ignored, because a login shell such as fish
- * or nologin can't run commands written for sh.
+ * Returns `$SHELL` if it's bash, or else /bin/sh.
+ *
+ * A crontab with `SHELL=/bin/bash` may use bash syntax that /bin/sh misreads. For example, dash would run `job &>> log`
+ * in the background and report success. Any other `$SHELL` is ignored, because a login shell such as fish or nologin
+ * can't run commands written for sh.
  */
 function chooseShell(): readonly string[] {
   const { SHELL = "" } = process.env;

@@ -1,8 +1,10 @@
 import { fstatSync, readdirSync, readlinkSync } from "node:fs";
 
 /**
- * Returns inherited file descriptors 3 and up, such as `9>log` or the make(1) jobserver, which Node would close for
- * child processes. Call this before opening anything else. Node's own descriptors are recognized by type.
+ * Returns the inherited file descriptors numbered 3 and up, such as one from `9>log` or the make(1) jobserver. By
+ * default, Node wouldn't pass them on to a child process.
+ *
+ * Call this before opening anything else, because it tells Node's own descriptors from inherited ones by their type.
  */
 export function inheritedDescriptors(): readonly number[] {
   try {

@@ -2,8 +2,8 @@ import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 
 /**
- * Which of the command's processes to include: all of them, or only those in its process group. Forwarded signals go
- * only to the group.
+ * Which of the command's processes to include: all of them, or only those in its process group. The CLI uses "group"
+ * when it forwards a signal.
  */
 export type Scope = "all" | "group";
 

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 
 /**
- * Returns the open file limit (`ulimit -n`) that the command should get, if it's lower than ours. Node raises its own
- * limit at startup, and the command would inherit the raised one. We read the original limit from our parent process,
- * which is only possible on Linux.
+ * Returns the open file limit (`ulimit -n`) from before Node started, if it's lower than the current limit. Node raises
+ * the limit at startup, and the command shouldn't inherit the raised value. The original limit is read from our parent
+ * process, which is only possible on Linux.
  */
 export function inheritedFileLimit(): number | undefined {
   const given = readLimit(process.ppid);

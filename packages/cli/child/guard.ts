@@ -11,11 +11,15 @@ export interface Guard {
   dismiss(): void;
 }
 
-// The shell reads the target PID from a pipe. The pipe closes when the CLI exits, since no other process holds the
-// write end. The shell then terminates the target and, on Linux, every process with the command's HOLDFAST_NAME and
-// HOLDFAST_FENCE in its environment. It avoids sending a process the same signal twice, because some programs count
-// signals. If no target arrived, the CLI died while spawning the command, so the shell finds the command by those two
-// variables.
+// The shell reads the target PID from a pipe, and then waits for the pipe to close. That happens when the CLI exits,
+// since no other process holds the write end.
+//
+// The shell then terminates the target. On Linux, it also terminates every process that has the command's HOLDFAST_NAME
+// and HOLDFAST_FENCE in its environment. It avoids sending a process the same signal twice, because some programs count
+// signals.
+//
+// If the pipe closes before a PID arrives, the CLI died while spawning the command. In that case, the shell uses the
+// same two variables to find the command.
 const SCRIPT = `
 target=
 while read -r line; do target=$line; done

@@ -13,14 +13,16 @@ const SIGNALS = [
   "SIGTERM",
 ] as const;
 /**
- * Job control signals. A shell that ignores these is interactive and doesn't pass its ignored signals on to commands.
+ * If a shell ignores these job control signals, it's interactive. An interactive shell ignores some signals only for
+ * itself, not for the commands it starts.
  */
 const JOB_CONTROL = ["SIGTSTP", "SIGTTIN", "SIGTTOU"] as const;
 const SHELLS = /^-?(?:ba|da|z|k|mk|a)?sh$|^busybox$/;
 
 /**
- * Returns the signals that our parent wants us and the command to ignore. Node resets them at startup, so infer them
- * from what the parent shell ignores and whether `nohup` started us.
+ * Returns the signals that the CLI and the command should ignore. A process normally inherits ignored signals from its
+ * parent, but Node resets them at startup. So we infer them from what the parent shell ignores and whether `nohup`
+ * started us.
  */
 export function ignoredSignals(): readonly NodeJS.Signals[] {
   ignored ??= process.platform === "win32" ? [] : findIgnored();
@@ -35,8 +37,8 @@ function findIgnored(): readonly NodeJS.Signals[] {
   const isInteractive = JOB_CONTROL.every(ignores);
   return SIGNALS.filter((signal) => {
     if (signal === "SIGHUP" && isNohup()) return true;
-    // If the parent isn't a shell, SIGHUP is the only ignored signal that we copy from it. Such programs ignore some
-    // signals only for themselves, such as Ctrl-C while they wait for a command.
+    // If the parent ignores SIGHUP, we ignore it too. We copy other ignored signals only from a shell, because other
+    // programs ignore some signals just for themselves. For example, they ignore Ctrl-C while waiting for a command.
     if (!ignores(signal) || !(shell || signal === "SIGHUP")) return false;
     // bash and zsh always ignore SIGQUIT themselves. Assume that the user wants it ignored only if the shell also
     // ignores SIGINT.

@@ -21,12 +21,16 @@ export class Signalled extends Error {
 
 /** Dispatches this process's signals to the current handler. */
 export interface Signals extends Disposable {
-  /** Aborts with a {@link Signalled} at the first signal, unless `takeOver` has installed a handler. */
+  /**
+   * Aborts when the first signal arrives, unless `takeOver` has installed a handler. The abort reason is a {@link
+   * Signalled}.
+   */
   readonly waiting: AbortSignal;
   /**
-   * Routes signals to `handler` until the result is disposed. If a signal has already aborted `waiting`, the handler
-   * gets that signal immediately. If the handler got a termination signal, disposing aborts `waiting`, so no new wait
-   * starts.
+   * Routes signals to `handler` until you dispose of the returned object.
+   *
+   * If a signal has already aborted `waiting`, the handler gets that signal immediately. If the handler gets a
+   * termination signal, `waiting` is aborted on disposal so that the CLI doesn't start another wait.
    */
   takeOver(handler: (signal: NodeJS.Signals, asksToEnd: boolean) => void): Disposable;
 }

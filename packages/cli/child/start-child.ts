@@ -34,7 +34,10 @@ export function atTerminal(): boolean {
 }
 
 /**
- * @param onTarget - Called synchronously after spawning, because the command may already be running.
+ * Starts the command.
+ *
+ * @param onTarget - Receives the target for `kill`. It's called without waiting for the `spawn` event, because the
+ * command may already be running by then.
  * @throws Failure with exit code 127 if the command doesn't exist, or 126 if it can't be run.
  */
 export async function startChild(command: ChildCommand, onTarget: (target: number) => void): Promise<Child> {

@@ -27,13 +27,15 @@ const MAX_CHECKS = 20;
 const MAX_SPARE_MS = 250;
 
 /**
- * Runs the command while the lease is held. Sends SIGTERM as soon as the lease is lost, or when it has only `graceMs`
- * left because it wasn't renewed. SIGKILL follows `graceMs` after SIGTERM. This keeps the command from outliving its
- * lease even if the server doesn't respond.
+ * Runs the command while the lease is held. Sends SIGTERM as soon as the lease is lost, or when missed renewals leave
+ * the lease with only `graceMs` to go. Sends SIGKILL `graceMs` later. This keeps the command from outliving its lease
+ * even if the server doesn't respond.
  *
  * @param lost - Describes the loss in the error message.
- * @throws Failure if the command can't start, or was stopped because `held` was lost or about to be. Also throws
- * LockLostError if the lease was already lost, the abort reason if the wait was aborted, and Signalled after SIGINT.
+ * @throws Failure if the command can't start, or if it was stopped because the lease was lost or about to be lost.
+ * @throws LockLostError if the lease was lost before the command started.
+ * @throws the abort reason if `signals.waiting` was aborted before the command started.
+ * @throws Signalled if SIGINT killed the command.
  */
 export async function supervise(
   command: ChildCommand,
@@ -83,8 +85,8 @@ function forwardSignals(child: Child, signals: Signals, graceMs: number) {
   });
   return {
     get endRequested() {
-      // Treat Ctrl-C as a request to stop only if it was recent. Interactive programs keep running after Ctrl-C, so a
-      // much later exit is unrelated to it.
+      // Treat Ctrl-C as a request to stop only if it was pressed recently. Interactive programs keep running after
+      // Ctrl-C, so if one exits much later, Ctrl-C wasn't the cause.
       return endRequested || performance.now() - keyPressedAt < graceMs;
     },
     [Symbol.dispose]: () => handling[Symbol.dispose](),

@@ -98,7 +98,10 @@ async function showName({ locks, once }: Connection, name: string, options: Insp
   );
 }
 
-/** When showing a `once` key, omits an idle lock, because "free" would suggest that the next call will run. */
+/**
+ * Formats the `once` keys and the lock for a name. If there's a `once` key, the lock is shown only if it's held or has
+ * waiters. Showing the lock as "free" would suggest that the next call will run.
+ */
 function nameText(lock: Inspection, reports: readonly ExplainedKey[]): string {
   const showsLock = reports.length === 0 || lock.held || lock.waiting > 0;
   return [...reports.map(keyText), ...(showsLock ? [lockText(lock)] : [])].join("\n\n");

@@ -130,8 +130,9 @@ async function lock(name: string, options: LockOptions, given: Given): Promise<n
 const MAX_GRACE_MS = 8000;
 
 /**
- * Returns the time between SIGTERM and SIGKILL. It's limited to half the TTL, because SIGKILL must come before the
- * lease expires, and one late renewal must not stop the command.
+ * Returns the grace period between SIGTERM and SIGKILL, which can be at most half the TTL. SIGKILL must come before the
+ * lease expires, so a longer grace period means an earlier SIGTERM. Without the limit, a single late renewal could stop
+ * the command.
  */
 export function chooseGraceMs({ ttlMs, graceMs }: HoldOptions): number {
   if (graceMs !== undefined && graceMs > ttlMs / 2)

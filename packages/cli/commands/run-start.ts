@@ -41,8 +41,9 @@ export function describeStart(flags: Flags): Start {
 }
 
 /**
- * Whether this is a scheduled GitHub Actions run, which may start late. Manual and push-triggered runs are never late,
- * so the step must fail if their work is skipped.
+ * Whether this is a scheduled GitHub Actions run. Such a run may start late, so it isn't treated as off schedule.
+ * Manual and push-triggered runs get no such allowance: they're never late, and the step must fail if their work is
+ * skipped.
  */
 function isGitHubSchedule(): boolean {
   return isOnGitHub() && (process.env.GITHUB_EVENT_NAME || "schedule") === "schedule";
@@ -58,8 +59,8 @@ function nameStartByHand(): string {
 }
 
 /**
- * Returns the machine's time zone if the schedule needs one. Also prints the zone if stderr is a terminal or --verbose
- * is set. `holdfast history` shows the zone too.
+ * Returns the machine's time zone if the schedule needs one. Prints the zone only if stderr is a terminal or --verbose
+ * is set. Users can also find the zone in `holdfast history`.
  */
 function assumeZone(expression: string | undefined, { dialect, verbose }: Flags): string | undefined {
   const zone = expression === undefined ? undefined : machineZone(expression, dialect);

@@ -59,8 +59,8 @@ async function serve({ connection, namespace, ...options }: ServeOptions, end: A
   // Bypass the proxy for loopback addresses, because the service's own gateway runs on this machine.
   useProxy(env, true);
   const listening = { host: options.host, port: options.port ?? portIn(env) };
-  // Legacy: without an API key, ignore `UPSTASH_REDIS_URL` and use the memory store, as builds up to 4bda6a2b did.
-  // Using that database without a key would fail at startup.
+  // Legacy: if no API key is set, ignore `UPSTASH_REDIS_URL` and use the memory store, as builds up to 4bda6a2b did.
+  // The service would fail at startup if it used that database without an API key.
   const { rest, redis } = namedDatabase(env.HOLDFAST_API_KEY ? env : { ...env, UPSTASH_REDIS_URL: "" });
   const inMemory = !rest && !redis;
   if (redis) checkRedisUrl(redis);

@@ -48,7 +48,8 @@ export function evaluate(
 }
 
 /**
- * Returns an INFO section's fields, or `undefined` without permission to read it. Some servers return only a heading.
+ * Returns an INFO section's fields, or `undefined` if we aren't allowed to read the section. The map may be empty,
+ * because some servers return only the section's heading.
  */
 export async function readInfo(
   database: Database,

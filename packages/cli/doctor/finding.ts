@@ -57,8 +57,9 @@ export function classifyRefusal(error: string): "not-allowed" | "not-supported" 
 }
 
 /**
- * Creates a finding that quotes a server error. `effect` describes the impact and is appended to the advice, except for
- * a quota error.
+ * Creates a finding that quotes a server error.
+ *
+ * @param effect - Describes the error's impact. It's appended to the advice unless the error is about the quota.
  */
 export function refused(
   namespace: string,

@@ -100,8 +100,8 @@ const RIGHTS =
 const NOBODYS = "0".repeat(40);
 
 /**
- * Checks that the server runs Lua scripts. Every lock change is one script, sent by digest, or as source if the server
- * hasn't cached it.
+ * Checks that the server runs Lua scripts, because every change to a lock is made by a script. The client sends the
+ * script's digest, or its source if the server hasn't cached the script.
  */
 export const scripts: Check = {
   id: "scripts",

@@ -7,7 +7,7 @@ import { type Check, type Context, type Finding, problem, success } from "../fin
 /** Short, so that the keys expire soon if they cannot be deleted. */
 const TIMES = { keepForMs: 60_000, lockAtMostForMs: 10_000 };
 
-/** Each call delivers the same work through a new client, as another server would. */
+/** Delivers the work once. Each call uses a new client, to simulate a delivery on another server. */
 type Deliver = (context: Context, store: Store, work: () => void) => Promise<unknown>;
 
 export const onceDuplicate = checkDuplicate(

@@ -44,9 +44,11 @@ return found == ARGV[3] and 1 or 0
 `;
 
 /**
- * Checks RESTORE, the only command that creates a hash or sorted set atomically with its TTL. That matters because a
- * server may stop a script between commands. Scripts can work without RESTORE. A faulty RESTORE is worse, because
- * scripts assume that the key is correct whenever the command succeeds.
+ * Checks RESTORE, the only command that creates a hash or sorted set atomically with its TTL. With separate commands, a
+ * server may stop the script before the TTL is set.
+ *
+ * Scripts can still work if RESTORE is unavailable. A faulty RESTORE is a bigger problem, because scripts assume that
+ * the key is correct whenever the command succeeds.
  */
 export const lifetimes: Check = {
   id: "lifetimes",

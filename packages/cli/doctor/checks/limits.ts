@@ -65,7 +65,7 @@ const FIRST_COUNT = 100_000;
 /** Time budget for all scripts combined. */
 const TOTAL_MS = 4000;
 const IDLE_SAMPLES = 8;
-/** The shortest script time to trust. Anything shorter may just be a slow round trip. */
+/** The shortest measurement to trust. A shorter one may reflect a slow round trip rather than the script's run time. */
 const MEASURABLE_MS = 30;
 /** Once a script runs this long, the iteration count grows in smaller steps. */
 const SMALL_STEPS_MS = 60;
@@ -107,8 +107,8 @@ async function findLimit(context: Context): Promise<Finding> {
   let idleMs = Number.POSITIVE_INFINITY;
   for (let i = 0; i < IDLE_SAMPLES; i++) idleMs = Math.min(idleMs, (await count(1)).ms);
 
-  // A script can't read elapsed time to stop itself, so raise the iteration count gradually and time each script from
-  // here.
+  // A script can't read the elapsed time, so it can't stop itself. Instead, raise the iteration count gradually and
+  // time each script on the client.
   let perMs = 0;
   let ranMs = 0;
   let most = 0;

@@ -2,7 +2,8 @@ import { type Answer, evaluate, readInfo } from "../database.ts";
 import { type Check, type Context, type Finding, problem, refused, success } from "../finding.ts";
 
 /**
- * The replica count to pass to WAIT. No server has this many, so WAIT gives every replica until the timeout to respond.
+ * The replica count to pass to WAIT. No server has this many replicas, so WAIT runs for its full timeout and counts
+ * every replica that responds in time.
  */
 const ALL = "100";
 const WAIT_MS = 300;

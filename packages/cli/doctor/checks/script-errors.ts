@@ -9,9 +9,11 @@ return type(reply)
 `;
 
 /**
- * Checks that `redis.pcall` returns errors as error tables. This doesn't matter for a command with only one success
- * reply, because scripts check for that exact reply. But GET and transaction commands can succeed with any string or
- * nil, so an error returned as a string or nil would look like a value or a missing key.
+ * Checks that `redis.pcall` returns errors as error tables.
+ *
+ * If a command has only one possible success reply, scripts check for that exact reply, so the error's format doesn't
+ * matter. But GET and the commands in a transaction can succeed with any string or nil. For those, an error returned as
+ * a string would look like a value, and one returned as nil would look like a missing key.
  */
 export const scriptErrors: Check = {
   id: "script-errors",

@@ -9,9 +9,13 @@ return #kept
 `;
 
 /**
- * Script memory needed if the interpreter frees nothing during a script. In order, the entries are for acquiring a free
- * lock (with a 10x margin), `acquireAll` with 100 locks, and a 1,000-write transaction. `cure` is the advice to show if
- * the server allows less.
+ * How much script memory each of these operations needs, assuming that the interpreter frees nothing during a script:
+ *
+ * 1. Acquiring a free lock (with a 10x margin).
+ * 2. `acquireAll` with 100 locks.
+ * 3. A transaction with 1,000 writes.
+ *
+ * `cure` is the advice to show if the server allows less.
  */
 const NEEDS = [
   { kB: 100, severity: "error", cure: "Any lock may fail. Raise the server's script memory limit." },

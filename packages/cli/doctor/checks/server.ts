@@ -4,8 +4,8 @@ import { type Check, classifyRefusal, type Finding, problem, refused, success } 
 
 const SAMPLES = 4;
 /**
- * A longer round trip suggests that the database is in another region. Within a region, it takes a few milliseconds,
- * and more on a busy machine.
+ * A round trip longer than this suggests that the database is in another region. Within a region, a round trip takes a
+ * few milliseconds, or longer on a busy machine.
  */
 const NEAR_MS = 50;
 
