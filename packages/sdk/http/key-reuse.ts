@@ -10,9 +10,9 @@ import type { StoredResponse } from "./stored-response.ts";
 type Stored = StoredResponse | undefined;
 
 /**
- * Returns the response stored earlier for this same request. If there's none, releases the key when its current
- * response allows a corrected request. Several corrected requests may then race for the key, and `once` lets only one
- * run.
+ * Returns the response stored earlier for this same request, if there is one. Otherwise, checks whether the key's
+ * current response allows a corrected request, and releases the key if so. Several corrected requests may then race for
+ * the key, but `once` runs only one of them.
  *
  * @param fingerprint - The request's canonical fingerprint.
  */
@@ -28,8 +28,9 @@ export async function recallOrFree(
     if (current?.fingerprint === fingerprint) return current;
     const superseded = await remembered(once, `${name}:${fingerprint}`);
     if (superseded || !isCorrectable(current)) return superseded;
-    // Before releasing the key, save its response under the original request's fingerprint. A client that retries after
-    // a 308 starts at the old URL and needs the redirect again.
+    // Before releasing the key, save a copy of the current response under the original request's fingerprint, so that
+    // request can still be replayed. For example, a client that retries after a 308 starts at the old URL and needs the
+    // redirect again.
     await once(`${name}:${current.fingerprint}`, () => current, options);
     // Keep any response a corrected request stored in the meantime.
     const isStillCurrent = (stored: Stored) =>

@@ -2,8 +2,8 @@ import { warnOnce } from "../core/warn.ts";
 import { findMissingValues } from "../once/missing-value.ts";
 import { Problem } from "./problem.ts";
 
-// The key and caller come from the client, so invalid values return a 4xx. If the app's options could be at fault, a
-// warning also alerts the developer.
+// The key and the caller's identity come from the client, so an invalid value gets a 4xx response. If the app's options
+// could be at fault, a warning is also logged for the developer.
 
 // draft-ietf-httpapi-idempotency-key-header §2.1: an Item Structured Header (RFC 9651 §3.3.3) whose value is a String.
 // Items can have parameters, but none is defined.

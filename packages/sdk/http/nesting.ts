@@ -7,11 +7,11 @@ import { idempotentRun } from "./run.ts";
 import { INTERRUPTED, replay } from "./stored-response.ts";
 
 // An app and its route can both be wrapped. Normally the innermost wrapper stores and replays the response, and outer
-// wrappers store nothing. A replay by an outer wrapper would skip the inner one, whose scope may distinguish more
-// callers.
+// wrappers store nothing. If an outer wrapper replayed the response, the inner wrapper wouldn't run, and its scope may
+// tell apart callers that the outer scope treats as one.
 //
-// If both wrappers have the same scope and key, the inner one defers to the outer one instead. In both cases, the key
-// is kept if any wrapper's `remember` would keep it.
+// The exception is when both wrappers have the same scope and key: then the outer wrapper handles the key. In both
+// cases, the key is kept if any wrapper's `remember` would keep it.
 
 export function withOuter(hold: Hold | undefined): Hold[] {
   return hold ? [hold, ...withOuter(hold.outer)] : [];
@@ -22,9 +22,10 @@ export function supersede(hold: Hold | undefined): void {
 }
 
 /**
- * Lets the outer wrapper handle the key for an inner wrapper that has the same scope and key.
+ * Makes an inner wrapper defer to the outer wrapper. Used when both have the same scope and key.
  *
- * @throws Problem 409 if the outer wrapper is rerunning the request after a crash and the inner one doesn't allow that.
+ * @throws Problem 409 if the outer wrapper is rerunning the request after a crash and the inner one doesn't allow
+ * reruns.
  */
 export async function join(
   outer: Hold,
@@ -38,8 +39,8 @@ export async function join(
 }
 
 /**
- * Returns the `once` key for a wrapper. Nested wrappers with the same idempotency key get different `once` keys,
- * because their scopes may return the same string for different callers.
+ * Returns the `once` key for a wrapper. Nested wrappers with the same idempotency key get different `once` keys.
+ * Otherwise, their keys could collide: two `scope` functions may use the same string to mean different callers.
  */
 export function nameFor(hash: string, key: string, outer: Hold | undefined): string {
   const depth = withOuter(outer).filter((each) => each.key === key).length;
@@ -47,8 +48,8 @@ export function nameFor(hash: string, key: string, outer: Hold | undefined): str
 }
 
 /**
- * Whether this request object was also passed to a wrapper beside this one, rather than around it. Once all of a
- * request's runs have ended, the object can be reused and the earlier runs don't count.
+ * Whether this request object was also passed to a sibling wrapper, meaning one that doesn't enclose this wrapper.
+ * Earlier runs don't count once they have all ended, so a request object can be reused.
  */
 export function hasSibling({ outer }: Claim, request: RequestHead): boolean {
   const enclosing = withOuter(outer);

@@ -24,8 +24,8 @@ export interface RequestRules<Args extends readonly unknown[], KeyArgs extends r
    */
   readonly key?: (...args: KeyArgs) => OwnKey | Promise<OwnKey>;
   /**
-   * Whether POST and PATCH require a key, along with PUT and DELETE if the `key` option is set. Requests without a key
-   * get a 400, or run unprotected if this is false. GET, HEAD, and OPTIONS don't need one. Default: true.
+   * Whether POST and PATCH require a key. With the `key` option, this also covers PUT and DELETE. Requests without a
+   * key get a 400, or run unprotected if this is false. GET, HEAD, and OPTIONS don't need one. Default: true.
    */
   readonly required?: boolean;
   /**
@@ -48,11 +48,11 @@ export interface RequestRules<Args extends readonly unknown[], KeyArgs extends r
    */
   readonly keepHeaders?: readonly string[];
   /**
-   * Decides from the status and headers whether to store the handler's response. Returning `false` releases the key so
-   * a retry runs the handler again, so return it only if nothing was done. Responses below 400 are always stored. A
-   * handler that was interrupted, or threw anything other than a response or its framework's HTTP error, is treated as
-   * a 500. If the handler is safe to rerun, use `({ ok }) => ok`. With nested wrappers, a response is stored if any
-   * wrapper would store it. Default: {@link isFinal}.
+   * Decides from the status and headers whether to store the handler's response. Return `false` only if nothing was
+   * done: it releases the key, and a retry reruns the handler. Responses below 400 are always stored. An interrupted
+   * handler counts as a 500. So does any thrown value except a response or the framework's HTTP error. If the handler
+   * is safe to rerun, use `({ ok }) => ok`. With nested wrappers, a response is stored if any wrapper would store it.
+   * Default: {@link isFinal}.
    */
   readonly remember?: (response: Response) => boolean;
   /**
@@ -100,8 +100,8 @@ export interface IdempotentOptions<Args extends readonly unknown[], KeyArgs exte
   extends RequestRules<Args, KeyArgs>,
     ConnectionOptions<Args> {
   /**
-   * Returns an existing `once` client, such as the lock service's, to use instead of a store. Its API key also needs
-   * `locks:read`, or a corrected request can't reuse a key after a 400, 422, 307, or 308.
+   * Returns an existing `once` client, such as the lock service's, to use instead of a store. Unless its API key also
+   * has `locks:read`, a corrected request can't reuse an idempotency key after a 400, 422, 307, or 308.
    */
   readonly once?: (...args: Args) => OnceCall;
 }

@@ -29,8 +29,8 @@ const TITLES_FOR_OWN_KEY: Partial<Record<RefusalCode, string>> = {
 
 const MIN_PAUSE_S = 1;
 /**
- * Caps Retry-After, in seconds. The time left on a lease is a poor estimate, because the lease is renewed and runs
- * usually end long before it expires.
+ * The maximum Retry-After, in seconds. The time left on a lease is a poor estimate of the wait: leases are renewed, and
+ * a run usually ends long before its lease expires.
  */
 const MAX_PAUSE_S = 5;
 
@@ -90,7 +90,11 @@ export class Problem extends Error {
   }
 }
 
-/** @param busy - The code to use if another request holds the lock. Unrelated errors are returned unchanged. */
+/**
+ * Converts a lock or store error to a `Problem`. Returns other errors unchanged.
+ *
+ * @param busy - The code to use if another request holds the lock.
+ */
 export function problemFor(error: unknown, busy: "in-progress" | "held"): unknown {
   if (error instanceof LockTimeoutError) {
     const retryAfterS = Math.min(Math.max(Math.ceil(error.freeInMs / 1000), MIN_PAUSE_S), MAX_PAUSE_S);

@@ -6,12 +6,14 @@ import { Problem } from "./problem.ts";
 import type { RequestHead } from "./request.ts";
 
 /**
- * A stored response, or the reason it wasn't stored. To stop older versions from replaying a new format, give it a
- * `version` greater than 1. Also set `notKept`, because build b1fa972 doesn't check `version`.
+ * A stored response, or the reason it wasn't stored.
+ *
+ * If you add a format that older versions must not replay, give it a `version` greater than 1. Also set `notKept`,
+ * because build b1fa972 doesn't check `version`.
  */
 export type StoredResponse = {
   readonly status: number;
-  /** Set if the handler threw the response. Frameworks throw redirects, even a 307, after completing work. */
+  /** Set if the handler threw the response. A thrown redirect, even a 307, can come after the work is done. */
   readonly thrown?: true;
   /** The request's canonical fingerprint. Without it, a corrected request can't reuse the key. */
   readonly fingerprint?: string;
@@ -75,7 +77,10 @@ function encodeBody(bytes: Uint8Array<ArrayBuffer>): { text?: string; base64?: s
   return { base64: toBase64(bytes) };
 }
 
-/** Stored if the handler started but its response is unknown. Only legacy builds send clients this 504. */
+/**
+ * Stored if the handler started but its response is unknown. Clients get a 409 on replay. Only legacy builds send the
+ * 504.
+ */
 export const INTERRUPTED: StoredResponse = { status: 504, notKept: "interrupted" };
 
 /** Placeholder for a response too large for the lock service. Its status is unknown. */

@@ -23,7 +23,7 @@ export async function withTimeout<T>(timeoutMs: number | undefined, work: Promis
   }
 }
 
-/** How long a finished response waits for the store, so the client gets it within a second. */
+/** How long a finished response can be delayed while it's being stored. The client should get it within a second. */
 const STORE_WAIT_MS = 700;
 
 /** Waits briefly for the work to settle, without canceling it. */
@@ -31,7 +31,7 @@ export async function briefly(work: Promise<unknown>): Promise<void> {
   await raceTimeout(systemClock, STORE_WAIT_MS, work, undefined).catch(() => {});
 }
 
-/** A body that's incomplete after this long is being streamed and must reach the client incrementally. */
+/** If a body is still incomplete after this long, treat it as a stream, which must reach the client incrementally. */
 const COLLECT_MS = 50;
 
 /** Resolves when a started response can't be buffered any longer. */

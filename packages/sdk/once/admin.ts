@@ -86,9 +86,11 @@ export const NOT_FORGOTTEN: Readonly<Record<Exclude<ForgetResult, "forgotten">, 
 };
 
 /**
- * Clears a key. The store atomically refuses if the key is running, or has run again since the attempt with the given
- * fencing token. The reads before and after only work out which result to return, because the store's reply doesn't
- * distinguish all the cases.
+ * Clears a key. The store atomically refuses if a call with the key is running, or if one has run since the attempt
+ * with the given fencing token.
+ *
+ * The store's reply doesn't distinguish all the cases, so this function also reads the key before and after. Those
+ * reads only determine which result to return.
  */
 export async function forgetKey(
   commands: Pick<CronCommands, "look" | "forget">,

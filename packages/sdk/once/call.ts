@@ -58,7 +58,7 @@ async function startWhenFree(plan: OncePlan, tryStart: TryStart, wait: Wait): Pr
   for (;;) {
     const start = await tryStart(awaitedAttempt).catch((error: unknown) => {
       // If the store goes down while this call is waiting, keep waiting until time runs out. The other call may finish
-      // during the outage, so report it as not running to poll again soon.
+      // during the outage, so set `isRunning` to false, which makes this call poll again soon.
       if (busy && isOutage(error) && !wait.isOver()) return { ...busy, isRunning: false };
       throw error;
     });

@@ -11,7 +11,10 @@ import type { OnceCommands } from "./commands/once-commands.ts";
 import type { OncePlan } from "./options.ts";
 import type { TryStart } from "./requests.ts";
 
-/** Piggybacks the start on the acquire request and the finish on the release request. */
+/**
+ * Saves requests by starting an attempt in the request that acquires the lock, and finishing the attempt in the request
+ * that releases the lock.
+ */
 export function startCombined(
   context: TaskContext,
   database: OwnDatabase,

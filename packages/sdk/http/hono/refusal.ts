@@ -45,12 +45,12 @@ export function isRefusalBeforeHandler(error: unknown): boolean {
   return error instanceof Refusal && thrownBeforeHandler.has(error);
 }
 
-/** Browsers need these headers to show any response to the page. An outer `cors()` sets them. */
+/** CORS headers, as set by an outer `cors()`. Without them, browsers don't let the page read any response. */
 const FOR_BROWSERS = /^(access-control-.*|vary)$/;
 
 /**
- * Removes and returns the context's response, so its headers aren't merged into the next one. CORS headers are kept. If
- * there's no response, all headers are kept.
+ * Removes and returns the context's response, so Hono doesn't merge its headers into the next response. Only the CORS
+ * headers stay on the context. If there's no response yet, the context keeps all its headers.
  */
 export function dropResponse(c: Context): Response | undefined {
   if (!c.finalized) return undefined;

@@ -59,15 +59,15 @@ function wasNothingDone({ ownFailure, mayStillRun }: HandlingEnd, rules: StoreRu
   return ownFailure !== undefined && !mayStillRun && freesKey(ownFailure, rules);
 }
 
-/** Reads the handler's response for retries when the client got a different one. */
+/** Reads the handler's response so that retries can replay it. Used when the client got a different response. */
 async function readOwnResponse(
   end: HandlingEnd,
   parts: StoredParts,
   lost: AbortSignal,
 ): Promise<StoredResponse> {
   const { ownResponse, isOvertaken } = end;
-  // If the client missed the handler's response only because middleware threw, don't store that response. The
-  // middleware may have meant to withhold it.
+  // Don't store the handler's response if a middleware error is the only reason that the client didn't get it. The
+  // middleware may have thrown in order to withhold the response.
   if (ownResponse === undefined || !isOvertaken) return INTERRUPTED;
   try {
     const { stored, unread } = await readResponse(cloneOf(ownResponse), parts, watchEnd);
@@ -79,7 +79,10 @@ async function readOwnResponse(
   }
 }
 
-/** Drains a body that isn't stored. No client will read it, so its producer would stall. */
+/**
+ * Drains the body if the response isn't stored. No client will read that body, so the code that writes it would
+ * otherwise stall.
+ */
 async function finishUnsent(
   stored: StoredResponse,
   response: Response,

@@ -12,7 +12,7 @@ import { isSameResponse } from "./follow/step-run.ts";
 /** Responses up to this size are buffered. If the lock is lost during buffering, the client can still get a 503. */
 const COLLECTED_BYTES = 65_536;
 
-/** Replaces `c.res` with a copy whose last byte is sent only after `release`, which must not reject. */
+/** Replaces `c.res` with a copy that holds back its last byte until `release` finishes. `release` must not reject. */
 export async function sendUnderLock(
   c: Context,
   lost: AbortSignal,

@@ -21,24 +21,25 @@ import { watchStatus } from "./own-status.ts";
 import { type Recorded, record } from "./recording.ts";
 import type { Output } from "./send.ts";
 
-// A Node handler's work lasts until its response ends, even if the client disconnects. The response is stored unless a
-// timeout may have produced it. A response that rejects the request releases the key only if the handler produced it.
+// A Node handler's work lasts until its response ends, even if the client disconnects. The response is stored unless it
+// may have come from a timeout. A rejection, such as a 429, releases the key only if it came from the handler itself.
 //
-// These rules are frozen; see the table in docs/guides/responses.md. Handlers that don't fit them call `commit()`.
+// These rules are frozen; see the table in docs/guides/responses.md. A handler that needs different behavior should
+// call `commit()`.
 
 export interface NodeCall<Given> {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
   /** The framework's response object. */
   readonly given: Given;
-  /** Calls the handler. If it leaves the response to later code, as with `next(error)`, this must call `passOn`. */
+  /** Calls the handler. Must call `passOn` if the handler leaves the response to later code, as `next(error)` does. */
   callHandler(given: Given, passOn: (error: unknown, next: () => void) => void): unknown;
   /** Whether the framework's own timeout has fired. */
   hasTimedOut(): boolean;
 }
 
 export interface NodeWork extends Work {
-  /** Settles as the handler does. A resolved value is a response the framework will send. */
+  /** Resolves or rejects with the handler's result. The framework sends a resolved value as the response. */
   readonly result: Promise<unknown>;
   /** Lets the response end. */
   release(): void;
@@ -77,8 +78,8 @@ export function followHandler<Given extends object>(
   }
 
   function passOn(error: unknown, next: () => void): void {
-    // If other code changed the status, the error may not be the handler's own. An upstream timeout may have set that
-    // status and stopped the handler, without sending its response yet.
+    // Check whether code other than the handler changed the status. An upstream timeout can set a status and stop the
+    // handler before sending its own response, so the error may have come from that timeout.
     const isOvertaken = target.statusCode !== statusBefore && !ownStatuses.has(target.statusCode);
     if (!target.headersSent && !(error && isOvertaken)) passedOn = { error };
     if (error) {
@@ -106,8 +107,9 @@ export function followHandler<Given extends object>(
   }
   const result = run();
   const settled = result.catch(() => {});
-  // A stranded handler awaits a Fastify reply that will never settle. Treat it as ended, unless that would release the
-  // key. In that case the key stays in progress, because work the handler started may still be running.
+  // A handler is stranded if it awaits a Fastify reply that will never settle. Normally, treat that handler as ended.
+  // If doing so would release the key, leave the key in progress instead, because work that the handler started may
+  // still be running.
   const stranded = awaitedReply.stranded.then(() => repeatsAfterCutOff(rules) && settled);
   const ended = Promise.race([settled, stranded]);
 
@@ -146,8 +148,8 @@ export function followHandler<Given extends object>(
     // record of who set the status. Judge by the status alone.
     if (passedOn) return isTimeoutStatus || (isFreeing && mayBeTimeout(status));
     if (ownStatuses.has(status)) return false;
-    // A 500 is suspect only while the handler is running. Afterward it comes from the framework, for example when the
-    // framework can't serialize a value.
+    // A 500 may have come from an upstream timeout only if the handler is still running. Once the handler has finished,
+    // a 500 comes from the framework, for example when the framework can't serialize a value.
     const ending = classifyResponse(head);
     return isFreeing || isTimeoutStatus || ending === "refused" || (ending === "failed" && isRunning);
   }

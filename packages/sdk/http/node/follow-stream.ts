@@ -6,9 +6,11 @@ import { keepBody } from "./keep-body.ts";
 import type { KeptOpen } from "./keep-open.ts";
 import { overlay } from "./overlay.ts";
 
-// `keepOpen` hides a client's disconnect from the handler. A streaming handler may run until its client disconnects,
-// though, so this module reveals the disconnect after a grace period. A handler that sees it may stop early, so its
-// response isn't stored. A handler that never checks for a disconnect still completes its response for a retry.
+// `keepOpen` hides a client's disconnect from the handler. But a streaming handler may keep running until its client
+// disconnects, so this module reveals the disconnect after a grace period.
+//
+// A handler that sees the disconnect may stop early, so its response isn't stored. A handler that never checks for a
+// disconnect still completes its response, which a retry can then get.
 
 /** Grace period for completing a stream after a disconnect, whether or not the handler checks for one. */
 const WITHOUT_CALLER_MS = 1800;

@@ -27,7 +27,10 @@ export interface NodeExchange<Args extends readonly [ParsedRequest, object]>
   readonly headers: OutgoingHttpHeaders;
 }
 
-/** Settles as the handler does. If the handler doesn't run, resolves to `undefined` once a response is sent. */
+/**
+ * Resolves or rejects with the handler's result. If the handler doesn't run, resolves to `undefined` once a response is
+ * sent.
+ */
 export async function handleOnNode<Args extends readonly [ParsedRequest, object]>(
   guard: Guard<Args>,
   { args, request, response, headers, callHandler, hasTimedOut }: NodeExchange<Args>,
@@ -55,8 +58,8 @@ export async function handleOnNode<Args extends readonly [ParsedRequest, object]
           { ...rules, inherited },
           run.signal,
         );
-        // Return the handler's result to the framework without waiting for `guard`. The framework must see the handler
-        // finish before there can be a response to store.
+        // Return the handler's result to the framework without waiting for `guard`. `guard` waits for a response to
+        // store, and the framework can't send that response until it sees the handler finish.
         started.resolve(work.result);
         return work;
       },

@@ -36,7 +36,10 @@ export function keepBody(request: IncomingMessage): () => void {
   return stop;
 }
 
-/** Whether the whole body has arrived. `request.complete` only reports this in HTTP/1, and not in test mocks. */
+/**
+ * Whether the whole body has arrived. `request.complete` doesn't work here, because it reports this only for HTTP/1
+ * requests, and test mocks don't set it.
+ */
 export function hasAllArrived(request: IncomingMessage): boolean {
   return Reflect.get(request, "_readableState").ended;
 }

@@ -2,16 +2,20 @@ import type { ServerResponse } from "node:http";
 import { Socket } from "node:net";
 import { overlay } from "./overlay.ts";
 
-// Streams, files, and compression stop silently when they see a closed response. It would then be impossible to tell
-// whether the handler finished, and a retry would get nothing. To prevent that, the response looks open to the handler
-// until it's recorded. Upstream middleware sees the close immediately, and the request is untouched.
+// Streams, file transfers, and compression stop silently when they see a closed response. There would then be no way to
+// tell whether the handler finished, and a retry would get nothing. To prevent that, the response looks open to the
+// handler until recording ends. Upstream middleware still sees the `close` event immediately, and the request object
+// isn't changed.
 
 const END_EVENTS = ["finish", "close"];
 
 export interface KeptOpen {
   /** Whether the connection closed without the handler knowing. */
   isCallerGone(): boolean;
-  /** Calls the function as soon as the handler listens or checks for the close, which it may have done already. */
+  /**
+   * Runs `call` as soon as the handler listens for `close` or checks whether the response is closed. Runs it
+   * immediately if the handler is already listening.
+   */
   onInterest(call: () => void): void;
   /** Lets the handler see the response's real state. */
   stop(): void;

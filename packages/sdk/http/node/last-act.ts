@@ -1,14 +1,16 @@
 import { withResolvers } from "../../runs/with-resolvers.ts";
 
-// Tracks a handler's last action, such as setting a status. An action counts as the last only if the handler then
-// finishes without waiting for anything. Otherwise the action may not be the handler's final outcome: a callback may
-// still be working after the handler returned, or the handler's own timer may have responded while it was running.
+// Tracks a handler's last action, such as setting a status. An action counts as the last only if the handler finishes
+// right after it, without waiting for anything.
+//
+// Any other action may not reflect the handler's final outcome. For example, a callback may still be working after the
+// handler has returned. Or the handler's own timer may have sent a response while the handler was still running.
 
 export interface LastAct<Act> {
   note(act: Act): void;
   /** Marks the handler as finished. Only the first call counts. */
   end(): void;
-  /** Resolves on `end()` to the last action noted in the same event loop turn. */
+  /** Resolves when `end()` is called. The value is the last action noted in that same event loop turn, if any. */
   readonly known: Promise<Act | undefined>;
 }
 

@@ -66,7 +66,7 @@ export async function describeParsed(
   return { bytes: new Uint8Array(), fields: [asText(parsed), ...describeUploads([file, files])] };
 }
 
-/** Uses the length of a buffer or string, because listing its keys would allocate a string per byte. */
+/** Checks the length of a buffer or string directly, because `Object.keys` would allocate a string per byte. */
 function isEmpty(parsed: unknown): boolean {
   const contents =
     parsed instanceof Uint8Array || typeof parsed === "string" ? parsed : Object.keys(parsed ?? {});

@@ -1,7 +1,7 @@
 import type { OutgoingHttpHeaders, ServerResponse } from "node:http";
 import { overlay, showSpare, spareOf } from "./overlay.ts";
 
-/** The methods that all response output passes through. Middleware also overrides them on the object. */
+/** The methods that all response output passes through. Middleware may also override them on the response object. */
 export type Output = Record<"writeHead" | "write" | "end", (...args: unknown[]) => unknown>;
 
 /** Captures the response's current methods. */

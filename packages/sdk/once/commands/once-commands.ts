@@ -15,8 +15,8 @@ export type OnceCallId = Pick<BeginAsk, "task" | "id">;
 export type OnceBeginRequest = OnceCallId &
   Pick<BeginAsk, "lockAtMostForMs" | "keepForMs" | "fingerprint"> & {
     /**
-     * The attempt this call waited for, or 0 for none. The call gets that attempt's result even if it isn't kept for
-     * later calls.
+     * The attempt that this call waited for, or 0 for none. This call gets that attempt's result, even if the result
+     * isn't kept for later calls.
      */
     readonly awaitedAttempt: number;
     /** Whether this call also fails if the awaited attempt fails. */
