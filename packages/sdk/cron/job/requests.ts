@@ -28,7 +28,9 @@ export interface JobContext extends Context {
   readonly combinedRequests?: (plan: Plan) => JobRequests;
 }
 
-/** Sends one request per step, for when lock requests can't include job commands (the lock service or a quorum). */
+/**
+ * Sends one request per step. Used when lock requests can't include job commands, as with the lock service or a quorum.
+ */
 export function separateRequests(context: Context, plan: Plan): JobRequests {
   const requests = createStartRequests(context, plan);
   const tryLock = async () => ({

@@ -29,8 +29,9 @@ local function precheck()
   -- Don't record a skip for "running" or "busy" yet, because only the lock reveals whether another run is
   -- alive.
   arrival.final_if_running, arrival.final_if_busy = false, false
-  -- The precheck enforces lockAtLeastForMs only for a call that would queue, because that call could
-  -- otherwise wait out the period and then run. For other calls, `begin` enforces it under the lease.
+  -- Enforce lockAtLeastForMs here only if the call would queue. Such a call could otherwise wait in the
+  -- queue until lockAtLeastForMs had passed, and then run. For other calls, `begin` enforces it under the
+  -- lease.
   if not would_queue then arrival.lock_at_least_ms = 0 end
   return Begin.reply({ args = arrival, task = call.task, job = call.job })
 end

@@ -8,7 +8,7 @@
 --       (lib/runs.lua)}
 --       | {"newer"}: the job record uses a newer format
 --
--- Atomic because a run could be dropped between reads.
+-- Must be atomic, or a run could be dropped between two of these reads.
 local Clock = require('locks.clock')
 local Job = require('jobs.job')
 local Runs = require('jobs.runs')

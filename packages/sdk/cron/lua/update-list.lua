@@ -15,7 +15,7 @@ local names_key, scan_key = KEYS[1], KEYS[2]
 local action, ttl_ms = ARGV[1], tonumber(ARGV[2])
 
 -- How many listed names to check for expiration when a new one is added. Lists up to this size aren't
--- checked. In longer lists, the checks keep stale names to about one in this many.
+-- checked. In longer lists, the checks keep the share of stale names to about 1 / NAMES_TO_CHECK.
 local NAMES_TO_CHECK = 16
 
 local function add_names(names)
@@ -28,13 +28,15 @@ local function add_names(names)
   return redis.call('ZADD', names_key, unpack(scored_members))
 end
 
--- A job's keys expire, but its list entry can't. Checking several existing names for each new one keeps the
--- list proportional to the number of live jobs, even if nobody reads it.
+-- Picks listed names to check for expiration. A job's keys expire, but its entry in the list can't. Checking
+-- several names whenever one is added keeps the list's size proportional to the number of live jobs, even if
+-- nobody reads the list.
 local function pick_names_to_check(new_name)
   -- Member 0 is the placeholder.
   local count = redis.call('ZCARD', names_key) - 1
   if count <= NAMES_TO_CHECK then return {} end
-  -- The name's hash serves as a random number. Each block of names is equally likely.
+  -- Pick a random block of NAMES_TO_CHECK consecutive names, with equal odds for each block. The new name's
+  -- hash serves as the random number.
   local random = tonumber(string.sub(redis.sha1hex(new_name), 1, 6), 16)
   local first = 1 + NAMES_TO_CHECK * (random % math.ceil(count / NAMES_TO_CHECK))
   local names = {}

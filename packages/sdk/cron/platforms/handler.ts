@@ -104,10 +104,10 @@ interface Platform {
   readonly limitMs: number;
   /**
    * If true, a delivery aborts before its `knownLimit` even if the app set `lockAtMostForMs` or `waitMs`. If the
-   * handler hasn't started by then, the error also says why.
+   * handler hasn't started by then, the error also says whether the delivery was still connecting or waiting.
    */
   readonly enforcesLimit?: boolean;
-  /** Options the platform sets for every scheduled delivery. Other options' limits depend on them. */
+  /** Options that the platform sets for every scheduled delivery. They affect which values other options accept. */
   readonly run: Pick<CronRunOptions, "lockAtMostForMs" | "dialect">;
 }
 
@@ -255,7 +255,10 @@ function createContext(
   });
 }
 
-/** A crashed run logs nothing, so this line is the only explanation of why the job is late. */
+/**
+ * Logs that this run is waiting for the lock. If the holder crashed, it logged nothing, so this line is the only
+ * explanation of why the job is late.
+ */
 function logWait(event: Extract<CronEvent, { type: "contended" }>): void {
   console.info(
     `holdfast: another run holds the lock ${JSON.stringify(event.name)}. If that run crashed, the lock expires ` +

@@ -72,8 +72,8 @@ end
 
 local function reply_without_lease(call)
   if call.args.held_for_task then return Refuse.as_running(call, Clock.now() + call.args.lock_at_most_ms) end
-  -- Skip this check if the task is recorded as running. Closing that attempt would mark it abandoned, which
-  -- only a call with a lease may do.
+  -- Don't check for exhausted attempts if the task is recorded as running. `close_previous_attempt` would
+  -- mark the running attempt as abandoned, and only a call with a lease may do that.
   if call.task.state ~= 'running' and has_no_attempt_left(call) then
     Start.close_previous_attempt(call)
     return Refuse.as_exhausted(call)

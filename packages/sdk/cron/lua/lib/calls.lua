@@ -1,6 +1,6 @@
--- A late start request is normally recognized as stale by its fencing token. A request that both acquires
--- the lock and starts an attempt has no token yet, so if it's delayed, it could use up an attempt that
--- nobody runs. To prevent that, each task tracks the recent calls that sent such a request.
+-- Tracks, for each task, the recent calls that tried to acquire the lock and start an attempt in one
+-- request. A delayed start request is normally recognized as stale by its fencing token, but this combined
+-- request has no token yet. Without this tracking, a delayed one could use up an attempt that nobody runs.
 local Recent = require('locks.recent')
 local Task = require('runs.task')
 local Ttl = require('runs.ttl')

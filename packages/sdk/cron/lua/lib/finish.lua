@@ -34,8 +34,8 @@ local function withdraw_from_job(attempt, task, job)
     -- the reservation still applies.
     if task.attempts == 1 and job.fence == attempt.fence then Job.end_reservation(job) end
   elseif task.state == 'running' then
-    -- The withdrawn attempt's start was never recorded, so the running attempt is the previous one. A start
-    -- would have marked it abandoned, so do that here.
+    -- The withdrawn attempt's start was never recorded, so the attempt that's recorded as running is the
+    -- previous one. Mark that attempt as abandoned, as the start would have done.
     Runs.record_end(job, Runs.id(task), { state = 'abandoned', ended_at = Clock.now() })
   end
 end

@@ -20,8 +20,8 @@ local JOB_FIELDS = {
   -- lockAtLeastForMs: until `reserved_until`, only the `reserved_for` occurrence may start.
   Hash.number('reserved_until', 'held', 0),
   Hash.text('reserved_for', 'holder'),
-  -- lockAtLeastForMs for calls that would queue: until `arrival_until`, `arrival_of` is the only new
-  -- occurrence that may wait for the lock (start.lua).
+  -- Enforces lockAtLeastForMs for calls that would queue. Until the time in `arrival_until`, the only new
+  -- occurrence that may wait for the lock is the one in `arrival_of` (start.lua).
   Hash.number('arrival_until', 'arrival_until', 0),
   Hash.text('arrival_of', 'arrival_of'),
   -- The fencing token of the latest run under the job's lock.

@@ -1,5 +1,6 @@
--- The job list is a sorted set of names, all with score 0. It makes the cost of finding jobs independent of
--- the number of runs. A prefix distinguishes names from the set's placeholder (ttl.lua).
+-- The job list is a sorted set of names, all with score 0. With this list, finding jobs costs the same no
+-- matter how many runs exist. Each name gets a prefix so that it can't be mistaken for the set's placeholder
+-- (ttl.lua).
 
 local Listing = {}
 

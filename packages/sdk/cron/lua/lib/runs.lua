@@ -121,7 +121,8 @@ function Runs.read_latest(job, count)
   return ids, redis.call('HMGET', job.runs_key, unpack(ids))
 end
 
--- Counts the occurrences that were skipped because of another occurrence, since the latest run started.
+-- Looks at the skips since the latest run started, and counts the occurrences that were skipped because of
+-- another occurrence.
 function Runs.count_refused_occurrences(job)
   local ids, lines = Runs.read_latest(job, MAX_RUNS)
   local counted = {}

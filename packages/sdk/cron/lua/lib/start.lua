@@ -99,8 +99,9 @@ function Start.write_attempt(call)
   -- own.
   if args.fingerprint == '' then attempt.fingerprint = task.fingerprint end
   if args.is_with_grant then Calls.add_start(task, attempt, args.call_id) end
-  -- Block other occurrences first. If the script is interrupted midway, this occurrence just starts a little
-  -- later. In the opposite order, another could start too early.
+  -- Block other occurrences before writing the attempt. If the script is interrupted in between, this
+  -- occurrence just starts a little later. In the opposite order, an interruption could let another
+  -- occurrence start too early.
   reserve_job(args, job)
   Task.set_ttl(task, math.max(task_ttl_ms(args), task.longest_keep_ms))
   Task.write(task, attempt)

@@ -19,8 +19,8 @@ export async function finishAllWork<Context extends CloudflareContext>(
   const watch = (work: unknown) => Promise.resolve(work).catch((error) => void errors.push(error));
   const watched = replaceWaitUntil(ctx, (work) => {
     if (hasEnded) return ctx.waitUntil(work);
-    // Give Cloudflare a promise that never rejects. It would report a rejection as a failed trigger, even though
-    // another attempt may succeed.
+    // Give Cloudflare a promise that never rejects. Otherwise, Cloudflare would report the trigger as failed, even
+    // though another attempt may succeed.
     const settled = watch(work);
     pending.push(settled);
     ctx.waitUntil(settled);

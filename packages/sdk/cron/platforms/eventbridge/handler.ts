@@ -13,7 +13,7 @@ import type { ScheduledEvent } from "./occurrence.ts";
 
 /** Lambda's longest timeout, 15 minutes. */
 const LIMIT_MS = 900_000;
-/** Time reserved for returning the result. After a timeout, Lambda would retry finished work. */
+/** Time reserved for returning the result. If the function timed out, Lambda would retry work that's already done. */
 const RETURN_MS = 500;
 
 /** The part of Lambda's `context` that `withEventBridge` needs. */

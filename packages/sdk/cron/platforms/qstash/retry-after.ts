@@ -1,7 +1,9 @@
 import { DAY_MS, MINUTE_MS } from "../../../runs/check.ts";
 import type { Outcome } from "../../job/outcome.ts";
 
-/** Delays of 1, 5, and 25 minutes: three retries outlast a run that holds the lock for the default 30 minutes. */
+/**
+ * Gives delays of 1, 5, and 25 minutes. Together, they outlast a run that holds the lock for the default 30 minutes.
+ */
 const GROWTH = 5;
 
 /**
