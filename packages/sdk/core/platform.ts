@@ -51,8 +51,8 @@ export function variableNames(variables: object): string[] {
 }
 
 function trimInvisible(text: string): string {
-  // Skip the regex below for plain ASCII. It uses Unicode properties, so compiling it takes a noticeable share of a
-  // Worker's CPU time.
+  // Skip the trimming regex for plain ASCII. That regex uses Unicode properties, so compiling it takes a noticeable
+  // share of a Worker's CPU time.
   if (!/[^!-~]/.test(text)) return text;
   return text.replace(/^[\s\p{Cf}]+|[\s\p{Cf}]+$/gu, "");
 }

@@ -26,8 +26,8 @@ local rows, row_count, seen_keys = {}, 0, {}
 
 local function read_lock(key)
   local text = redis.pcall('GET', key)
-  -- WRONGTYPE only means the key isn't a lock. Any other error must reach the client, because the server may
-  -- forbid keys that aren't in KEYS.
+  -- WRONGTYPE only means that the key isn't a lock, so skip the key. Raise any other error so that the
+  -- client sees it. For example, the server may forbid reading keys that aren't in KEYS.
   if type(text) == 'table' and not string.find(text.err, 'WRONGTYPE', 1, true) then error(text.err) end
   if type(text) ~= 'string' then return nil end
   local keys = { record = key, holders = key .. ':holders', expiries = key .. ':expiries' }

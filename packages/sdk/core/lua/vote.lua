@@ -117,10 +117,12 @@ for i = 1, Lock.count() do
   local lock, rejection = Lock.read_as(Lock.keys(i), 'mutex', 1)
   if not lock then return rejection end
   Handover.catch_up(lock)
-  -- Don't save an unused name yet. Saving would make it a mutex even if this try never acquires it.
+  -- If the lock name was unused, don't save its record yet. Saving would mark the name as a mutex even if
+  -- this try never acquires the lock.
   if not lock.was_unused then Commit.run(lock) end
   if has_ended(lock) then return { member.epoch, 'ended' } end
-  -- Remove any vote left by an earlier try that failed, whose withdrawal hasn't reached this server.
+  -- An earlier try may have failed, and its withdrawal may not have reached this server. Remove any vote it
+  -- left.
   local earlier_try = find_other_try(lock)
   if earlier_try then Holders.remove(lock, earlier_try) end
   locks[i] = lock

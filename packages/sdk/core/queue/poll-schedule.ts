@@ -13,13 +13,13 @@ const MAX_HEARTBEAT_MS = 100_000;
 /** When a lease ends, successive waiters stagger their polls by this fraction of the claim window. */
 const STAGGER_FRACTION = 1 / 20;
 /**
- * The gap between successive waiters' polls grows with queue position. At about this position, the total delay is twice
- * what a fixed gap would give.
+ * The gap between successive waiters' polls grows with queue position. A waiter at about this position is delayed twice
+ * as long as it would be if the gap were fixed.
  */
 const STAGGER_DOUBLES_AT = 20;
 /**
- * Used when polling without notifications. `PER_POSITION_MS` is the estimated time to advance one queue position.
- * `growth` multiplies the delay each time a poll shows no progress.
+ * The estimated time to advance one queue position, used when polling without notifications. In `NORMAL` and `EAGER`
+ * below, the delay is multiplied by `growth` each time a poll shows no progress.
  */
 const PER_POSITION_MS = 40;
 const NORMAL = { firstMs: PER_POSITION_MS, growth: 1.5 };
@@ -85,17 +85,17 @@ export function afterFailedPoll(state: QueueState): QueueState {
   return { ...state, position: Math.min(state.position, FRONT), freeInMs };
 }
 
-/** Typical upper and lower bounds on the time to advance one queue position. */
+/** Estimates of the time to advance one queue position: a typical upper bound, then a lower bound. */
 const TYPICAL_MOVE_MS = 150;
 const FASTEST_MOVE_MS = 10;
 
 /**
- * The delay before a catch-up poll. A waiter's stream opens `subscribeLagMs` after it joins the queue, so it misses any
- * grant published in that gap. The catch-up poll finds such a grant.
+ * The delay before a catch-up poll. A waiter's stream opens `subscribeLagMs` after the waiter joins the queue, so the
+ * waiter misses any grant published in that gap. The catch-up poll finds such a grant.
  *
- * The delay scales with queue position, so most waiters are notified first and never poll. A waiter close enough to the
- * front to have been granted the lock during the gap polls within half a claim window of joining. For waiters further
- * back, the poll only detects dead waiters ahead.
+ * The delay scales with queue position, so most waiters get a notification before the poll is due and never send it. If
+ * a waiter is near the front, it may have been granted the lock during the gap, so it polls within half a claim window
+ * of joining. For waiters further back, the poll only detects dead waiters ahead.
  *
  * If one release can admit multiple waiters, pass position 1 for every waiter.
  */

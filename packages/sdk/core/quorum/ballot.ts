@@ -120,7 +120,10 @@ export class Ballot {
     return winners ?? yes.filter(({ owner }) => owner === this.#candidate.claim.owner);
   }
 
-  /** Waits for the next response or until missing votes time out. Returns false if waiting is pointless. */
+  /**
+   * Waits until the next response arrives or the time allowed for the remaining votes runs out. Returns false if
+   * there's no point in waiting.
+   */
   async #waitForReply(): Promise<boolean> {
     if (this.#pending.count === 0) return false;
     if (this.#hasGivenUp) return this.#canWin() && this.#pending.next();

@@ -37,8 +37,8 @@ export async function elect(
     throw error;
   }
   if (outcome.status === "granted" && outcome.owner === candidate.claim.owner) return outcome;
-  // Withdraw this try's votes. They aren't needed, because either the try failed or an earlier try of the same attempt
-  // holds the lease.
+  // Either this try failed, or an earlier try of the same attempt holds the lease. In both cases this try's votes
+  // aren't needed, so withdraw them.
   const unsettled = await withdrawVotes(client, candidate, ballot, options.signal);
   return outcome.status === "held" ? { ...outcome, unsettled } : outcome;
 }

@@ -27,14 +27,15 @@ local function has_outlook_changed(lock)
 end
 
 -- Whether the caller is queued behind what looks like a dead waiter's reservation. If so, Watchers.notify
--- repeats its notifications. The caller may have been chosen as the backup while its stream was still
--- opening, and missed the message.
+-- repeats its notifications, because the caller may have missed one. That happens if it was chosen as the
+-- backup while its stream was still opening.
 local function is_caller_stuck(lock)
   if not lock.caller_position then return false end
   local claim_ms = lock.caller.claim_ms
   local is_confirmation_overdue = Holders.last_granted_ago(lock.record) > claim_ms * CONFIRM_FRACTION
-  -- A reservation never has more than one claim window left. A confirmed lease that's about to expire also
-  -- passes this check, but that mistake only costs an extra message.
+  -- A reservation never has more than one claim window left, so a lease with more left isn't one. A
+  -- confirmed lease that's about to expire can be mistaken for a reservation, but that only costs an extra
+  -- message.
   return is_confirmation_overdue and Holders.free_in(lock) <= claim_ms
 end
 

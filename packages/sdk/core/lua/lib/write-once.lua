@@ -40,8 +40,8 @@ local SPARE_MS = 60000
 -- The status stored by an earlier execution, or false.
 local receipt
 
--- Call this first. Reads the receipt, the first record, and the given keys in one billed command, and returns
--- those keys' values. MGET reports non-string keys as missing.
+-- Call this first. Reads the receipt, the first lock's record, and the keys passed as arguments, all in one
+-- billed command. Returns only the values of the keys passed in. MGET reports non-string keys as missing.
 function WriteOnce.read(...)
   local texts = redis.call('MGET', KEYS[#KEYS], KEYS[1], ...)
   receipt = texts[1]
