@@ -132,6 +132,7 @@ async function inspectNames(
   const inspect = (name: string) => commands.inspect(name, SHOWN, {}).catch(ignoreUnreadable);
   if (!commands.inspectAll) return Promise.all(names.map(inspect));
   const replies = await commands.inspectAll(names, SHOWN, {});
-  // The batch script checks `gone` for only a few waiters per lock, so inspect longer queues individually.
+  // The batch script checks `gone` for only a few waiters per lock. If a lock has more than one waiter, inspect that
+  // lock separately.
   return Promise.all(names.map((name, i) => ((replies[i]?.waiting ?? 0) > 1 ? inspect(name) : replies[i])));
 }

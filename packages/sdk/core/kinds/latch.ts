@@ -56,7 +56,7 @@ export interface Latch {
   countDown(n?: number, options?: CountDownOptions): Promise<number>;
   /**
    * Resolves when the latch is open. All waits on this object share one event stream for notifications. Without a
-   * stream, it polls at least every 2 seconds, and more often when the remaining count is low.
+   * stream, a wait polls at least every 2 seconds, and more often when the remaining count is low.
    *
    * @throws HoldfastError `timeout` if the latch isn't open within `waitMs`, `unavailable`, or `kind-mismatch`; the
    * signal's reason if aborted.

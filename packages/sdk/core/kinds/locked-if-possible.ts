@@ -23,7 +23,7 @@ export interface LockedIfPossibleOptions extends RequestOptions {
 
 type Work<T> = (lease: Lease | undefined) => T | Promise<T>;
 
-/** The callback's result, or the error from a call that neither acquired the lock nor found it busy. */
+/** The callback's result, or the error if the call failed before it acquired the lock or found it busy. */
 type Tried<T> =
   | { readonly result: T }
   | { readonly error: unknown; readonly wasRetried: boolean; readonly tookMs: number };
@@ -88,9 +88,9 @@ export async function lockedIfPossible<T>(
 }
 
 /**
- * Runs `fn` under the lock, or returns the outage that prevented it. Two `locks.request` calls in a row must fail to
- * count as an outage. One isn't enough, because a blocked thread or a Worker's stale clock can use up a call's time
- * limit undetected.
+ * Runs `fn` under the lock, or returns the outage that prevented it from running. It only reports an outage after two
+ * `locks.request` calls in a row fail. One failure isn't enough, because a blocked thread or a Worker's stale clock can
+ * silently use up a call's time limit.
  */
 async function requestUnlessDown<T>(
   locks: Pick<Mutexes, "request">,
@@ -174,8 +174,9 @@ async function requestUnlessDown<T>(
     } else if (confirmWithinMs) {
       return { outage: error };
     } else {
-      // Confirm the outage with a second call, normally with a shorter time limit. If the first call was retried, use
-      // the full limit, because the last retry may have timed out only for lack of time.
+      // Confirm the outage with a second call, normally with a shorter time limit. If the first call included retries,
+      // use the full limit. Its last retry only got the time that was left, which may have been too short for a
+      // response.
       confirmWithinMs = wasRetried ? answerWithinMs : Math.max(answerWithinMs / 4, MIN_LIMIT_MS);
       // Wait out the rest of `answerWithinMs`, so that fast failures don't make a brief interruption look like an
       // outage.

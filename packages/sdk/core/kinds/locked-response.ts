@@ -24,10 +24,11 @@ const USAGE = "lockedResponse(locks, name, options, fn)";
 
 interface DisconnectOptions {
   /**
-   * Cancels the body and then releases the lock when the client disconnects, instead of reading the body to its end.
-   * Use it for endless streams. Also pass the request's `signal`, since some servers only report disconnects that way.
-   * Any abort of `signal` ends the stream, including a timeout.
-   * The release waits up to 5 seconds for the stream's `cancel()`, and any work after that runs without the lock.
+   * If the client disconnects, cancels the body instead of reading it to the end, then releases the lock. Use it for
+   * endless streams. Also pass the request's `signal`, since some servers only report disconnects that way. Any abort
+   * of `signal` ends the stream, including a timeout.
+   *
+   * The release waits up to 5 seconds for the stream's `cancel()`. Any later work runs without the lock.
    * Default false.
    */
   readonly cancelOnDisconnect?: boolean;
@@ -109,7 +110,7 @@ type Respond = (lease: Lease) => Response | Promise<Response>;
 
 /**
  * Runs `fn` under the lock and resolves with its response. The body is read inside the `request` callback, so `request`
- * renews and releases the lease, and `waitUntil` and `close()` wait for the body.
+ * takes care of renewing and releasing the lease. This also makes `waitUntil` and `close()` wait for the body.
  */
 function respondUnder(
   request: (work: (lease: Lease) => Promise<void>) => Promise<unknown>,

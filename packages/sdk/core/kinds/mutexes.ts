@@ -65,14 +65,16 @@ export interface Mutexes extends AsyncDisposable {
    */
   update(key: string, fn: UpdateFunction, options?: UpdateOptions): Promise<string | null>;
   /**
-   * Shuts down the client, releasing its locks and leaving all queues. Intended for process shutdown. Pending
-   * waits and later calls reject with `invalid-argument`, and lease signals abort with a `LockLostError` (`taken`).
-   * Calling it again has no additional effect.
+   * Shuts down the client, releasing its locks and leaving all queues. Intended for process shutdown. Pending waits and
+   * later calls reject with `invalid-argument`, and lease signals abort with a `LockLostError` (`taken`). Calling it
+   * again has no additional effect.
    *
-   * A running callback keeps its lock until the `until` signal aborts. For `update` and `transaction`, the lease signal
-   * only aborts at that point. Their callback then gets another half second to clean up, but its result isn't written.
-   * All other signals abort immediately. A lease that was serialized to JSON and has no running callback is left to its
-   * adopter and is no longer renewed here.
+   * A running callback keeps its lock until the `until` signal aborts. Lease signals abort immediately, except in
+   * `update` and `transaction`, where they abort with `until`. Those callbacks then get half a second to clean up, but
+   * their results aren't written.
+   *
+   * If a lease was serialized to JSON and has no running callback, this client stops renewing it and leaves it to its
+   * adopter.
    *
    * @throws HoldfastError `unavailable` if a lease can't be released by the deadline, less than a second after `until`
    * aborts. The lease is left to expire.

@@ -12,14 +12,14 @@ export interface Weight {
 }
 
 /**
- * A lock with multiple permits. The server never grants a total weight above `permits`. Its methods also accept the
- * {@link Weight} option.
+ * A lock with multiple permits. Its methods also accept the {@link Weight} option. The server never grants a total
+ * weight above `permits`.
  */
 export interface Semaphore extends LockVerbs<AcquireOptions & Weight, TryAcquireOptions & Weight> {
   /**
    * Changes the number of permits (1 to 1,000,000) for all callers. Existing leases are unaffected. If they exceed the
-   * new limit, new callers wait for releases. Later callers are limited by both this value and their own `permits`
-   * until the semaphore's state expires, after at least a minute of inactivity.
+   * new limit, new callers wait for releases. Each later caller is limited by both this value and its own `permits`.
+   * The change lasts until the semaphore expires, after at least a minute idle.
    */
   resize(permits: number): Promise<void>;
 }

@@ -21,9 +21,9 @@ export function adopt(manager: LeaseManager, value: unknown, options: AdoptOptio
   const { renew = false } = checkKnown(options, ["renew"], "adopt option");
   const info = parseLeaseJSON(value);
   const maxHoldMs = parseMaxHoldMs(renew, info.ttlMs);
-  // `expiresAt` comes from another process's clock, so the holder can't rely on this deadline. It only serves to end a
-  // lease that's never extended. Allow at least one TTL, the most the lease can have left unless the sender extended it
-  // further.
+  // The holder can't rely on this deadline, because `expiresAt` comes from another process's clock. The deadline only
+  // exists to end a lease that's never extended. Set it at least one TTL away: the lease can have that much time left,
+  // or more if the sender extended it by a longer duration.
   const { expiresAt } = value as LeaseJSON;
   const reportedMs = expiresAt - Math.max(manager.clock.wall(), info.acquiredAt);
   const ms = Math.max(reliableMs(info.ttlMs), Math.min(reportedMs, DAY_MS));

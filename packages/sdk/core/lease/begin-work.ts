@@ -3,8 +3,8 @@ import { type HeldLease, isHeldLease } from "./held-lease.ts";
 import type { Lease } from "./lease.ts";
 import { typicalDelayMs } from "./lease-info.ts";
 
-// When grants arrive together, their callbacks start sequentially. If one blocks the thread, the remaining leases lose
-// time before their callbacks start.
+// When multiple leases are granted at once, their callbacks start one after another. If one callback blocks the thread,
+// the other leases use up part of their TTL before their callbacks start.
 
 /** A period when a callback blocked the thread before its first `await`. */
 interface Block {

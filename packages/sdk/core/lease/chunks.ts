@@ -5,7 +5,10 @@ const MAX_BYTES = 200_000;
 /** Row size excluding the name: attempt ID, owner token, and numbers. */
 const ROW_BYTES = 200;
 
-/** Maximum bytes a name adds to a request: up to 3 per UTF-16 code unit in each lock key and the cancellation key. */
+/**
+ * The most bytes that one row adds to a request. The name appears in each of the lock's keys and in the cancellation
+ * key, and takes up to 3 bytes per UTF-16 code unit.
+ */
 function countBytes({ name }: { readonly name: string }): number {
   return 3 * name.length * (KEYS_PER_NAME + 1) + ROW_BYTES;
 }

@@ -44,8 +44,8 @@ interface Removal extends Task {
 }
 
 /**
- * The per-request timeout doubles after each failure, between these limits. Even with maximum backoff, a request
- * succeeds within 5 seconds after the store recovers.
+ * The per-request timeout starts at `MIN_LIMIT_MS` and doubles after each failure, up to `MAX_LIMIT_MS`. Even with
+ * maximum backoff, a request succeeds within 5 seconds after the store recovers.
  */
 const MIN_LIMIT_MS = 1000;
 const MAX_LIMIT_MS = 2500;
@@ -88,8 +88,8 @@ export function createCleanUp({
           inContext: captureContext(),
           leftMs: () => msUntil(clock, until),
           isUrgent: false,
-          // Longer than the request timeout, so a resend only happens if the runtime drops a request and its promise
-          // never settles.
+          // This is longer than the request timeout, so a request normally settles first. A resend only happens if the
+          // runtime drops a request and never settles its promise.
           resendAfterMs: () => 2 * MAX_LIMIT_MS,
           expire() {
             unfinished.delete(removal);

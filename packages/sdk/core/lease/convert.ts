@@ -61,11 +61,11 @@ async function sendConversion(send: SendConvert, lease: LeaseState, mode: LeaseM
 }
 
 /**
- * Fetches the mode and fencing token of a lease that another process may have converted. Calls don't wait for each
- * other, so one lost request doesn't block renewal.
+ * Fetches the mode and fencing token of a lease that another process may have converted. Concurrent calls run
+ * independently, so one lost request doesn't block renewal.
  *
- * It probes each mode by sending a conversion with an outdated fencing token. The store treats that as a retry: it
- * changes nothing, and returns the current token if the lease is in that mode.
+ * To test each mode, this sends a conversion to that mode with an outdated fencing token. The store treats the request
+ * as a retry, so it changes nothing. If the lease is already in that mode, the store returns the current token.
  */
 export async function fetchMode(send: SendConvert, lease: LeaseState, options: RunOptions): Promise<void> {
   if (!lease.needsModeCheck) return;

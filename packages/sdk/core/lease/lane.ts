@@ -32,8 +32,8 @@ export interface Task {
 }
 
 /**
- * The highest count of consecutive failures among the lane and the batch's tasks. A custom scheduler may pass the
- * object form, which an earlier version used.
+ * The highest consecutive-failure count, whether it belongs to the lane or to one of the batch's tasks. This is
+ * normally a number, but a custom scheduler may pass the object form that an earlier version used.
  */
 export type Failures = number | { readonly failures: number; readonly isResent: boolean };
 
@@ -59,9 +59,9 @@ const SHRINK_FACTOR = 1 / 10;
 const MAX_REQUESTS = 8;
 
 /**
- * Sends one slot's background tasks in bounded batches, most urgent first. Following `store/retry.ts`, each task is
- * retried with backoff until it expires. While the store is unresponsive, the lane sends one request at a time,
- * regardless of the number of tasks.
+ * Sends one slot's background tasks in bounded batches, most urgent first. Each task is retried with backoff until it
+ * expires, following the rules in `store/retry.ts`. While the store is unresponsive, the lane sends one request at a
+ * time, regardless of the number of tasks.
  *
  * When a request is overdue, the lane resends its tasks in a new request without canceling the original. The original
  * may be lost or just slow, and there's no way to tell until one of the two requests gets a response.
@@ -234,7 +234,8 @@ export class Lane {
       this.#failures++;
       return;
     }
-    // This isn't an outage, so other requests may succeed. Shrink the batch to isolate the rejected task or size.
+    // This isn't an outage, so other requests may succeed. The store may have rejected one task or the batch's size, so
+    // send smaller batches to isolate the cause.
     this.#failures = 1;
     const names = entries.reduce((sum, { task }) => sum + task.names.length, 0);
     this.#maxNames = Math.min(this.#maxNames, Math.ceil(names * SHRINK_FACTOR));
@@ -250,7 +251,7 @@ function isOutage(error: unknown): boolean {
   return hasCode(error, "unavailable");
 }
 
-/** Returns the backoff delay, capped at `resendAfterMs`, the longest a task can wait for its next request. */
+/** Returns the backoff delay. It's capped at `resendAfterMs`, because a task can't wait longer between requests. */
 function retryDelayMs(failures: number, resendAfterMs: number): number {
   return failures === 0 ? 0 : Math.min(backOffMs(failures + 1), resendAfterMs);
 }

@@ -46,7 +46,7 @@ export function toLeaseJSON(info: LeaseInfo, expiresAt: number): LeaseJSON {
 export const FULL_TTL_FRACTION = 0.9;
 const MAX_TYPICAL_REPLY_MS = 1000;
 
-/** How much of a lease can normally elapse before it reaches the caller. Anything more indicates a stall. */
+/** How much of the TTL can normally elapse before the caller receives the lease. Anything more indicates a stall. */
 export function typicalDelayMs(ttlMs: number): number {
   return Math.max(ttlMs * (1 - FULL_TTL_FRACTION), MAX_TYPICAL_REPLY_MS);
 }

@@ -27,7 +27,7 @@ export function isAbortedByClose(signal: AbortSignal | undefined): boolean {
   return closeReasons.has(signal?.reason);
 }
 
-/** If `close()` aborted this signal, returns the lease whose signal it came from. */
+/** Returns the lease whose signal `close()` aborted, if that abort is what caused `signal` to abort. */
 export function closedLeaseOf(signal: AbortSignal): LeaseState | undefined {
   return closeReasons.get(signal.reason);
 }
@@ -57,8 +57,8 @@ export class LeaseState {
   /** Set while running a callback whose result will be stored. `close()` lets it finish before aborting the signal. */
   storesResult = false;
   /**
-   * Abort functions for the `once` calls and jobs that use this lease's signal. When `close()` aborts the signal, they
-   * register here instead of aborting, which gives them time to finish.
+   * Abort functions for the `once` calls and jobs that use this lease's signal. When `close()` aborts the signal, each
+   * of those calls adds its function here instead of aborting right away, so that it has time to finish.
    */
   readonly followers: Set<() => void> = new Set();
   /** The renewal limit. `isReached` means the latest extension lasts until that limit. */
@@ -116,13 +116,16 @@ export class LeaseState {
     return this.#isConfirmed;
   }
 
-  /** Legacy builds omitted `kind` from lease JSON, so their leases are adopted as mutexes. */
+  /** An adopted mutex lease may really be a read/write lease, because legacy builds omitted `kind` from lease JSON. */
   get mayBeReadWrite(): boolean {
     const { kind } = this.#terms;
     return kind === "readwrite" || (kind === "mutex" && this.#origin === "adopted");
   }
 
-  /** Whether to fetch the mode from the store. Another process sharing this write lease may have downgraded it. */
+  /**
+   * Whether to fetch the mode from the store. True if the mode is unknown, or if this is a write lease that another
+   * process also has and may have downgraded.
+   */
   get needsModeCheck(): boolean {
     if (!this.isModeKnown) return true;
     const isInOtherProcess = this.isHandedOver || this.#origin === "adopted";
@@ -199,8 +202,8 @@ export class LeaseState {
 
   /**
    * Records that the store extended the lease. Unlike `recordRemaining`, this accepts a lease past its local deadline,
-   * because another thread may have renewed it while this thread was blocked. The lease was then held continuously, so
-   * it stays active unless its holder was already told it ended.
+   * because another thread may have renewed the lease while this thread was blocked. In that case, the lock was held
+   * the whole time. The lease stays active unless its holder has already been told that it ended.
    */
   recordRenewal(sentAt: Instant, remainingMs: number): void {
     if (this.#end) return;
@@ -248,7 +251,7 @@ export class LeaseState {
     this.isHandedOver = false;
   }
 
-  /** Ends the lease for its holder because the client is giving it up. The client must then release it. */
+  /** Marks the lease as lost because its own client is giving it up. The client must then release it in the store. */
   revoke({ isClosing }: { readonly isClosing: boolean }): void {
     this.#stopCause ??= isClosing ? CLOSED : REVOKED;
     this.lose("taken");
