@@ -23,7 +23,7 @@ export class SharedStream {
     this.#read = read;
   }
 
-  /** Listens to a channel. Resolves when listening stops, since messages can be missed from then on. */
+  /** Listens to a channel. Resolves when listening stops, which tells the caller that it may now miss messages. */
   listen(channel: string, { ready, heard }: ListenEvents, signal: AbortSignal): Promise<void> {
     let wasOpen = false;
     const onEvent: OnEvent = (type, data) => {
@@ -43,7 +43,7 @@ export class SharedStream {
     });
   }
 
-  /** Receives `POST /v1/watch` events until they end. Only one call can be active. */
+  /** Passes `POST /v1/watch` events to `onEvent` until the stream ends. Only one `watch` can be active at a time. */
   watch(names: readonly string[], onEvent: OnEvent, signal: AbortSignal): Promise<void> {
     return this.#use(signal, (onEnd) => {
       this.#watchers = onEnd && { names, onEvent, onEnd };

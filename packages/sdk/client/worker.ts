@@ -34,7 +34,7 @@ interface Reporter {
 
 /**
  * Runs in the worker and reports its attempts to the page before each request. Also holds a Web Lock so the page can
- * detect termination, which fires no event but always releases that lock.
+ * detect when the worker terminates. Termination fires no event, but the browser always releases that Web Lock.
  */
 export function reportTo(port: MessagePort, clock: Clock, absence: Absence, onLost: () => void): Reporter {
   checkWebLocks("releasePort");
@@ -100,13 +100,13 @@ export function watchWorker(client: Client): MessagePort {
     post({ lost: true, isLeft });
     // Listen for `pageshow` directly, because the page's client may close before the page is restored.
     if (isLeft) addEventListener("pageshow", onShow, { once: true });
-    // Return the attempts for the page to release. If the page is only being frozen, return none: the worker may resume
-    // with it, so the worker must invalidate and release its own leases.
+    // Return the worker's attempts so the page can release them. If the page is only being frozen, return none. The
+    // worker may resume along with the page, so the worker itself must invalidate and release its leases.
     return persisted ? [] : [...open.values()];
   };
   /**
-   * Removes entries from `open` only after the release request finishes. If the page unloads in the meantime, it still
-   * needs them to release the locks.
+   * Releases the worker's attempts. Entries stay in `open` until the release request finishes, so the page can still
+   * release them if it unloads in the meantime.
    */
   const releaseAll = async () => {
     const entries = [...open];

@@ -15,7 +15,11 @@ export function checkAtLeast(name: string, value: unknown, min: number): number 
   throw invalid(`${name} must be a number from ${min} to Infinity.`);
 }
 
-/** @throws HoldfastError `invalid-argument` unless `value` is a valid timer delay. Random delays can be fractional. */
+/**
+ * Rounds the delay first, because callers may pass a random delay that isn't an integer.
+ *
+ * @throws HoldfastError `invalid-argument` unless `value` is a valid timer delay.
+ */
 export function checkDelay(name: string, value: unknown): number {
   return checkMs(name, typeof value === "number" ? Math.round(value) : value, 0, MAX_TIMER_MS);
 }

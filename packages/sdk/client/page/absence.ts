@@ -3,15 +3,15 @@ import { HoldfastError, invalid } from "../../core/errors.ts";
 import type { RunOptions } from "../../core/store/store.ts";
 
 /**
- * This long after `pagehide`, a page that the user left is frozen or gone. So if a timer with this delay fires, the
- * page is still in use.
+ * If the user really left, the page is frozen or gone this long after `pagehide`. So if a timer with this delay fires,
+ * the page is still in use.
  */
 const LEAVING_MS = 3000;
 
 /**
- * A period after `pagehide` during which the client doesn't request locks. The page keeps running briefly, and nothing
- * would release a lease or queue entry that it got in that time. A timer also ends the period, because `pageshow` may
- * never fire.
+ * A period after `pagehide` during which the client doesn't request locks. The page keeps running briefly after that
+ * event, and nothing would release a lease or queue entry acquired then. The period ends on `pageshow`, or after
+ * `LEAVING_MS`, because `pageshow` may never fire.
  *
  * Uses native timers, which stop while the page is frozen.
  */

@@ -19,9 +19,9 @@ function ownTimer(fn: () => void, ms: number): () => void {
 }
 
 /**
- * Runs a timer in the worker. If the page was blocked when the timer fired, the timer is requeued once, behind the
- * worker's pending reports. That way, after a dialog, the page sees the worker's renewals before checking whether a
- * lease has expired.
+ * Runs a timer in the worker. If the page was blocked when the timer fired, `fn` waits for one more round trip to the
+ * worker, so the worker's pending reports are handled first. That way, after a dialog closes, the page sees the
+ * worker's renewals before it checks whether a lease has expired.
  */
 function workerTimer(fn: () => void, ms: number): () => void {
   const fire = () => {

@@ -1,5 +1,8 @@
 export interface PageListener {
-  /** Can be interrupted at any point and called again, so it must not discard anything before sending it. */
+  /**
+   * This handler can be interrupted at any point and then called again. It must keep its state until it has sent its
+   * requests, so that the second call can still send them.
+   */
   onHide(event: PageTransitionEvent): void;
   onShow(): void;
 }

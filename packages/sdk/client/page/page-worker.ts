@@ -15,14 +15,17 @@ export interface Report {
   /** Wall-clock time. */
   readonly postedAt: number;
   /**
-   * How long after receiving the order the worker sent the request. Like `body` (the JSON response), it's only set for
-   * orders with `repeat`.
+   * The time between the worker receiving the order and sending the request. This field and `body` (the JSON response)
+   * are only set for orders with `repeat`.
    */
   readonly sentAfterMs?: number;
   readonly body?: Record<string, unknown>;
 }
 
-/** Inlined as a string so bundlers don't need a second file and compilers can't add helpers the worker lacks. */
+/**
+ * The worker's source code. It's a string so that bundlers don't need a second file, and so that compilers can't insert
+ * calls to helpers that don't exist in the worker.
+ */
 const PROGRAM = `
 const timers = new Map();
 const report = (fields) => postMessage({ postedAt: Date.now(), ...fields });
@@ -63,7 +66,7 @@ export class PageWorker {
         this.#listeners.get(data.id)?.(data);
       };
     } catch {
-      // Some browsers throw if the worker is blocked. In others, it just never reports.
+      // If the worker is blocked, some browsers throw here. In other browsers, the worker just never sends a report.
     }
   }
 

@@ -68,7 +68,8 @@ function orderRenewals(transport: Transport, lease: LeaseState): () => void {
     const remaining = readRemaining({ status: 200, body }, rows.length);
     if (!remaining) return;
     const remainingMs = Math.min(...remaining);
-    // The worker received the order after `orderedAt`, so this is never later than the actual send time.
+    // Estimate when the worker sent the renewal. The worker received the order after `orderedAt`, so the estimate is
+    // never later than the actual send time.
     const sentAt = { now: orderedAt.now + sentAfterMs, wall: orderedAt.wall + sentAfterMs };
     if (remainingMs > 0) lease.recordRenewal(sentAt, remainingMs);
     else if (!lease.isReleasing)
@@ -82,8 +83,8 @@ function orderRenewals(transport: Transport, lease: LeaseState): () => void {
  */
 function checkOnWaking(lease: LeaseState): void {
   const check = ({ type }: Event) => {
-    // Skip the check when the user leaves the tab. Leaving dismisses any open dialog, and the page may not have
-    // received the renewals that the worker made during that dialog yet.
+    // Skip the check when the user leaves the tab. Leaving dismisses any open dialog. The worker may have renewed the
+    // lease during that dialog, and the page may not have received those renewals yet.
     const isLeaving = type === "visibilitychange" && document.visibilityState === "hidden";
     if (!isLeaving) lease.expireIfDue();
   };

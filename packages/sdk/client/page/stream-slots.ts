@@ -13,7 +13,7 @@ function needsSlot(url: string): boolean {
   );
 }
 
-/** Returns native Web Locks, even if the page replaced them. Requires a secure context. */
+/** Returns the browser's own Web Locks API, even if the page replaced `navigator.locks`. Needs a secure context. */
 function browserLocks(): LockManager | undefined {
   return Reflect.get(Object.getPrototypeOf(navigator), "locks", navigator);
 }

@@ -124,8 +124,8 @@ export class LockRun {
   }
 
   /**
-   * Takes over the lock without leaving the queue, because the service may deny the takeover. The request is aborted
-   * when this `LockRun` ends, because retrying it after that would evict the holder for nothing.
+   * Takes over the lock. The waiter stays in the queue meanwhile, in case the service denies the takeover. The request
+   * is aborted when this `LockRun` ends, because a later retry would evict the holder for nothing.
    */
   async #steal(): Promise<void> {
     const { locks, name, options } = this.#request;
@@ -184,7 +184,10 @@ export class LockRun {
   }
 }
 
-/** Calls `listener` when the lease ends. `lease.signal` is only a fallback, because it doesn't abort on release. */
+/**
+ * Calls `listener` when the lease ends. Prefers the lease's internal state, because `lease.signal` doesn't abort when
+ * the lease is released.
+ */
 function onEnd(lease: Lease, listener: () => void): void {
   if (isHeldLease(lease)) lease.leaseState.onEnd(listener);
   else lease.signal.addEventListener("abort", listener, { once: true });

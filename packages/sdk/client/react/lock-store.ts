@@ -7,8 +7,8 @@ import { IDLE, type LockState, WAITING } from "./lock-state.ts";
 /** Other tabs and users holding or waiting for the lock. Requires the `locks:read` scope. */
 export interface LockOthers {
   /**
-   * The lock's holder, unless it's this component. If `isYou` is true, it's the same user in another tab. Also
-   * undefined while the holder is unknown, so undefined doesn't mean the lock is free.
+   * The lock's holder. Undefined if it's this component or isn't known, so undefined doesn't mean the lock is free. If
+   * `isYou` is true, it's the same user in another tab.
    */
   readonly holder: WatchedHolder | undefined;
   /** The first 20 waiters in queue order, excluding this component. */
@@ -97,8 +97,8 @@ export class LockStore {
     const { status } = this.#run?.state ?? {};
     const hasNewStatus = status !== this.#snapshot.status;
     if (hasNewStatus && this.#request) watcherOf(this.#request.locks).refresh();
-    // After a loss, pass the watched state to the run so it can see who took over. Don't do that for other changes,
-    // because the watch's queue position may be older than the run's.
+    // After a loss, call `#update`, which shows the watched state to the `LockRun` so it can tell who took over. For
+    // other changes, only publish. The watched state could overwrite the `LockRun`'s queue position with an older one.
     if (status === "lost") this.#update();
     else this.#publish();
   }

@@ -33,8 +33,8 @@ export type UseLock = LockState &
     /** Rejoins the queue after a loss, failure, or release. */
     retry(): void;
     /**
-     * Takes the lock from its holder, skipping the queue. Requires the `locks:take-over` scope. Stops trying and
-     * resolves on `release()` or unmount.
+     * Takes the lock from its holder, skipping the queue. Requires the `locks:take-over` scope. On `release()` or
+     * unmount, it stops trying and resolves.
      *
      * @throws HoldfastError `unauthorized` without that scope, or `unavailable`. The component then waits in the queue.
      */

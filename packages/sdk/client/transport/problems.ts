@@ -7,8 +7,8 @@ import type { ProblemBody } from "./bodies.ts";
 export type Problem = Partial<ProblemBody>;
 
 /**
- * Returns the title for an error message, or "" if the lock service didn't send the problem. Another server's title
- * might echo the request.
+ * Returns the problem's title, formatted for use in an error message. Returns "" if the problem didn't come from the
+ * lock service, because another server's title might echo the request.
  */
 export function ownTitle({ type, title }: Problem): string {
   return typeof type === "string" && type.startsWith("urn:holdfast:problem:") && typeof title === "string"
@@ -16,7 +16,10 @@ export function ownTitle({ type, title }: Problem): string {
     : "";
 }
 
-/** Describes the invalid fields, or else returns the detail message. The service never echoes values in either. */
+/**
+ * Lists the invalid fields if there are any, and otherwise returns the problem's `detail`. Both are safe to show,
+ * because the service never echoes request values in them.
+ */
 function describeFaults(problem: Problem): string {
   const { errors, detail } = problem;
   if (ownTitle(problem) === "") return "";

@@ -56,7 +56,7 @@ function commonFields({ attempt, owner }: Claim, { ttlMs, metadata, lockDelayMs,
   };
 }
 
-/** `waitedMs` is the wait so far, or `undefined` if the request doesn't join the queue. */
+/** `waitedMs` is how long the attempt has waited so far, or `undefined` if the request doesn't join the queue. */
 export function acquireBody(
   target: Target,
   claim: Claim,

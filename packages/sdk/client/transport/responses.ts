@@ -9,8 +9,8 @@ import { DAY_MS } from "../../core/limits.ts";
 import type { InspectionBody, LeaseBody, LockPageBody, QueuedAnswer } from "./bodies.ts";
 import type { ServiceResponse } from "./transport.ts";
 
-// Converts responses to command replies. Readers return `undefined` for anything the lock service wouldn't send,
-// because the response may come from a proxy.
+// These functions convert the service's responses to command replies. A response may come from a proxy instead, so each
+// `read` function returns `undefined` for anything that the lock service wouldn't send.
 
 function isInteger(value: unknown, min = 0, max: number = Number.MAX_SAFE_INTEGER): value is number {
   return typeof value === "number" && Number.isSafeInteger(value) && value >= min && value <= max;
@@ -111,14 +111,15 @@ export function readNothing({ status }: ServiceResponse): true | undefined {
 
 type Shown = InspectReply["waiters"][number];
 
-/** Picks the fields common to holders and waiters, dropping any added by newer services. */
+/** Picks the fields that holders and waiters have in common. Drops any extra fields that a newer service sends. */
 function known({ hash, weight, mode, metadata }: InspectionBody["waiters" | "holders"][number]) {
   return { hash, weight, mode, metadata } as Omit<Shown, "since">;
 }
 
 /**
- * Reads an inspection, converting its times from the service's clock to the database's clock. Fencing tokens are
- * derived from the database's clock, so the first holder's token gives the offset.
+ * Reads an inspection, converting its times from the service's clock to the database's clock. A fencing token is
+ * derived from the database's clock, so comparing the first holder's token with its `since` time gives the offset
+ * between the two clocks.
  */
 export function readInspection({ body }: Pick<ServiceResponse, "body">): InspectReply | undefined {
   const { kind, capacity, used, holders, waiters, waiting, lastFence, nodes, asOf } =

@@ -41,7 +41,7 @@ export interface ServiceResponse {
 export type Transport = ReturnType<typeof createTransport>;
 
 export interface TransportOptions {
-  /** Ends with a slash. Stays a path if there's no page to resolve it against. */
+  /** Ends with a slash. If the caller passed a relative URL and there's no page, this is only a path. */
   readonly url: string;
   readonly fetch: typeof globalThis.fetch;
   readonly tokens: Tokens;
@@ -161,8 +161,9 @@ export function createTransport({
   return {
     url,
     /**
-     * Retries until `read` accepts a response. `read` also receives conflicts (409), and returns `undefined` for
-     * anything the service wouldn't send. Rejects with the same errors as a store's `run`.
+     * Sends a request, and retries until `read` accepts the response. `read` receives successful responses and
+     * conflicts (409). It must return `undefined` for anything that the service wouldn't send. This method rejects with
+     * the same errors as a store's `run`.
      */
     async call<T>(
       call: Call,
@@ -170,7 +171,7 @@ export function createTransport({
       read: (answer: ServiceResponse) => T | undefined,
     ): Promise<T> {
       const run = unreachable && !options.patienceMs ? { ...options, retryWhile: () => false } : options;
-      /** Whether the last try may have failed CORS, which the browser reports as an immediate network error. */
+      /** Whether CORS may have blocked the last try. Browsers report that as an immediate network error. */
       let mayBeRefused = false;
       try {
         const answer = await withRetries(clock, retry, timeoutMs, run, async (limitMs) => {

@@ -27,7 +27,7 @@ export interface WatchedHolder extends WatchedWaiter {
 /** A lock's holders and waiters. */
 export interface WatchedLock {
   readonly name: string;
-  /** `unknown`, with empty lists, until the service responds and whenever it can't be queried. */
+  /** `unknown` until the service responds, and while it can't be queried. The lists are then empty. */
   readonly status: "unknown" | "free" | "held";
   /** The first entry in `holders`. A mutex has at most one. */
   readonly holder: WatchedHolder | undefined;

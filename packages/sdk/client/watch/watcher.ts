@@ -141,7 +141,7 @@ export class Watcher {
       const text = `the token can't access ${JSON.stringify(name)}: check its allowed prefixes and names.`;
       this.#set(unknownLock(name, new HoldfastError("unauthorized", text)));
     }
-    // A fresh token may allow the lock, such as for a newly created document.
+    // Try a fresh token, which may grant access that this token lacks, such as to a newly created document.
     if (hasNewRefusal) void this.#source.replaceToken().then((isNew) => isNew && this.#restart());
   }
 

@@ -3,7 +3,7 @@ import type { ExecutionStats } from "./holding.ts";
 
 export type Attempts = Promise<ExecutionStats>[];
 
-/** The original has no `code`, so callers detect contention by matching this exact message. */
+/** Callers detect contention by matching this exact message, because the original library's errors have no `code`. */
 const BUSY = "The operation was unable to achieve a quorum during its retry window.";
 
 /** A server voted against the lock because a resource is already held. The `code` is `timeout`. */
@@ -36,7 +36,8 @@ export class ExecutionError extends HoldfastError {
 }
 
 /**
- * Creates the error for a failed vote, using the majority's error code, or `unavailable` if there isn't one.
+ * Creates the error for a failed vote. If most failures share an error code, it uses that code. Otherwise, it uses
+ * `unavailable`.
  *
  * @throws the underlying error if most failures came from outside this library.
  */

@@ -49,7 +49,8 @@ export class Holding {
 
   /**
    * Calls `work` if the lock is still held. With one server, this goes through `beginWork`, which may extend the lease
-   * first. With multiple servers, it skips `beginWork`, because the chosen lease's server might be down.
+   * first. With multiple servers, it calls `work` directly, because `beginWork` would depend on a single lease, and
+   * that lease's server might be down.
    */
   begin<T>(work: () => T | Promise<T>): T | Promise<T> {
     this.signal.throwIfAborted();

@@ -103,8 +103,8 @@ export class Redlock extends ErrorEmitter<"error"> {
   }
 
   /**
-   * Acquires the lock, runs `routine`, and releases the lock when it settles. The lock renews automatically for up to a
-   * day. Returns the routine's result even if the lock was lost, because the signal notifies the routine in time.
+   * Acquires the lock, runs `routine`, then releases the lock. The lock renews automatically for up to a day. If it's
+   * lost, the signal notifies the routine in time, so the routine's result is still returned.
    */
   using<T>(
     resources: string[],
@@ -140,8 +140,8 @@ export class Redlock extends ErrorEmitter<"error"> {
   ): Promise<Lock> {
     const names = checkNames(Array.isArray(resources) ? resources.map(nameOf) : resources);
     checkTtl(duration);
-    // With one server, wait in its queue. With multiple servers, retry instead, because two clients could each lead a
-    // different queue and deadlock.
+    // With one server, wait in its queue. With multiple servers, retry instead. Otherwise, two clients could each be
+    // first in a different server's queue and wait for each other forever.
     const single = this.clients.size === 1;
     let holding = new Holding(this.#quorum);
     const tryOnce = async (leftMs: number) => {
@@ -161,8 +161,8 @@ export class Redlock extends ErrorEmitter<"error"> {
   }
 
   /**
-   * Retries a vote within the configured limits while servers are unavailable, or after any failure if `whileBusy` is
-   * set.
+   * Repeats a vote until it succeeds or the configured limits are reached. Normally, it retries only if servers were
+   * unavailable. If `whileBusy` is set, it retries after any failed vote.
    */
   async #repeat(
     given: Partial<Settings> | undefined,
