@@ -10,8 +10,8 @@ export function proxyHint(): string {
 }
 
 /**
- * Routes requests through the proxy set in the environment, like curl and npm. Node's `fetch` doesn't use that proxy by
- * default. On older Node versions, this function can't enable it, and {@link proxyHint} tells the user so.
+ * Routes requests through the proxy set in the environment, as curl and npm do. Node's `fetch` ignores that proxy by
+ * default. Older Node versions have no API to enable the proxy, so {@link proxyHint} tells the user what to do instead.
  *
  * @param direct - Always bypass the proxy for loopback addresses.
  */
@@ -27,7 +27,8 @@ export function useProxy(env: Readonly<NodeJS.ProcessEnv>, direct = false): void
   const [httpsProxy, httpProxy] = [env.https_proxy || env.HTTPS_PROXY, env.http_proxy || env.HTTP_PROXY].map(
     (url) => url && (url.includes("://") ? url : `http://${url}`),
   );
-  // Bypass a remote proxy for loopback addresses, which it can't reach. With `direct`, bypass a local proxy too.
+  // A remote proxy can't reach our loopback addresses, so requests to them bypass it. They bypass a local proxy only if
+  // `direct` is set.
   const bypassed =
     direct || !LOOPBACK.some((host) => (httpsProxy ?? httpProxy)?.includes(host)) ? LOOPBACK : [];
   try {

@@ -1,7 +1,6 @@
 /**
- * Returns the time zone that cron(8) uses here: `CRON_TZ` if set, otherwise the system time zone.
- *
- * @param schedule - If it specifies a time zone or is for a service that schedules in UTC, the result is `undefined`.
+ * Returns the time zone that cron(8) uses on this machine: `CRON_TZ` if set, otherwise the system time zone. Returns
+ * `undefined` if `schedule` specifies its own time zone, or is written for a service that schedules in UTC.
  */
 export function machineZone(schedule: string, dialect: string | undefined): string | undefined {
   if (/^\W*((CRON_)?TZ=|cron\()/i.test(schedule) || (dialect ?? "cron") !== "cron") return undefined;

@@ -3,8 +3,8 @@ import { findDatabase, findShort } from "@holdfast/sdk/internal";
 // The CLI keeps no list of database variables. It asks the SDK about each name, so the two can't disagree.
 
 /**
- * Builds a sample environment with the URL and token variables of the pair that `name` belongs to. Returns an empty
- * object if `name` doesn't end in `_URL` or `_TOKEN`.
+ * Builds a sample environment that sets both `<prefix>_URL` and `<prefix>_TOKEN`, using the prefix of `name`. Returns
+ * an empty object if `name` doesn't end in `_URL` or `_TOKEN`.
  */
 function samplePair(name: string): object {
   const stem = /^(.*_)(?:URL|TOKEN)$/s.exec(name)?.[1];
@@ -16,7 +16,7 @@ export function isDatabaseVariable(name: string): boolean {
   return findDatabase(samplePair(name)) !== undefined;
 }
 
-/** Like {@link isDatabaseVariable}, without the names that apps also use for their own TCP connections. */
+/** Like {@link isDatabaseVariable}, but returns false for names that apps also use for their own TCP connections. */
 export function isDedicatedDatabaseVariable(name: string): boolean {
   return isDatabaseVariable(name) && findShort(samplePair(name)) === undefined;
 }

@@ -46,7 +46,8 @@ export function planWorkerProject(folder: string): Map<string, string> {
 }
 
 /**
- * Reads an `apps/worker` file from the installed package, or the original when running from source.
+ * Reads the installed package's copy of an `apps/worker` file. When the CLI runs from source, reads the original file
+ * instead.
  *
  * @param packed - The file's name in the package.
  */

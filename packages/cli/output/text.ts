@@ -41,8 +41,8 @@ export function span(ms: number): string {
 const GAP = 2;
 
 /**
- * Formats a table for people and `awk`, with aligned columns two spaces apart. If `widths` (in characters) is set, long
- * cells wrap.
+ * Formats a table that both people and `awk` can read. Columns are aligned and two spaces apart. If `widths` (in
+ * characters) is set, long cells wrap.
  */
 export function table(
   head: readonly string[],

@@ -9,7 +9,10 @@ import { createAdaptorServer, type HttpBindings } from "@hono/node-server";
 import { Hono } from "hono";
 import { backgroundWork, waitAtMost } from "../background.ts";
 
-/** Load balancers keep idle connections for 60 s. Closing them sooner could drop requests. */
+/**
+ * Load balancers keep idle connections open for 60 s. If this server closed one sooner, a request sent on it could be
+ * dropped.
+ */
 const KEEP_ALIVE_MS = 65_000;
 /** Keeps the whole shutdown under the 10 s that `docker stop` allows. */
 const GRACE_MS = 7000;
@@ -47,7 +50,8 @@ export interface RunningServer {
 /**
  * Runs the lock service and its dashboard on Node.
  *
- * @throws Problem `misconfigured`; the system's error (`code` "EADDRINUSE") if the port is in use.
+ * @throws Problem `misconfigured` if environment variables are invalid.
+ * @throws the system's error (`code` "EADDRINUSE") if the port is in use.
  */
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
   const { host, port, variables, site, graceMs = GRACE_MS } = options;

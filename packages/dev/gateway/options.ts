@@ -36,8 +36,8 @@ export interface GatewayOptions {
   /** Restricts every script to its declared keys, like Upstash's "Lua Strict Key Locking" setting. Default: false. */
   strictKeyLocking?: boolean;
   /**
-   * Restricts scripts under key locking to the keys in KEYS, as Upstash does. Pass `false` to also allow keys that
-   * share a hash tag with a declared key. Default: true.
+   * With key locking, scripts can only use keys in KEYS, as on Upstash. Pass `false` to also allow keys that share a
+   * hash tag with a declared key. Default: true.
    */
   declaredKeysOnly?: boolean;
   /** Maximum request body size in bytes. Default: 10,485,760, as on Upstash's smaller plans. */

@@ -87,7 +87,8 @@ export class Connection implements CommandRunner {
   }
 
   /**
-   * Sends a command. Calls in the same tick are batched into one write. Error replies resolve instead of rejecting.
+   * Sends a command. Calls in the same tick are batched into one write. If the engine replies with an error, the
+   * promise resolves with that error instead of rejecting.
    *
    * @throws EngineUnavailableError if the connection closes before the reply.
    */

@@ -141,7 +141,7 @@ export class Engine implements CommandEngine {
     this.#all.clear();
   }
 
-  /** Handles a reply timeout. Either the command blocks (WAIT) or the engine is stuck. */
+  /** Handles a command that got no reply in time. Either it's a blocking command (WAIT), or the engine is stuck. */
   async #silent(connection: Connection): Promise<void> {
     connection.close();
     // If the engine doesn't respond to PING either, it's stuck, for example in a script's infinite loop. Restart it,

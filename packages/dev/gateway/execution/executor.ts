@@ -50,14 +50,15 @@ export class Executor {
         return finish(prepared, await connection.send(prepared.args));
       };
       if (!findFault) return Promise.all(commands.map(send));
-      // Run sequentially, because injecting a fault first asks the engine whether it has the script.
+      // Send the commands one at a time to keep them in order. Before a fault is injected into a script, we have to
+      // wait for the engine to confirm that it has the script.
       const replies: Reply[] = [];
       for (const command of commands) replies.push(await send(command));
       return replies;
     };
     if (!commands.some(waitsForReplicas)) return sendAll(await this.#engine.shared());
-    // Use a dedicated connection, because WAIT would block other requests on the shared one. WAIT only covers writes
-    // that its connection has seen, so send a PING first.
+    // Use a dedicated connection, because WAIT would block other requests on the shared one. Send a PING first, because
+    // WAIT only covers writes made up to the connection's previous command.
     return this.#engine.isolated(async (connection) => {
       void this.#engine.own(connection, ["PING"]).catch(() => {});
       return sendAll(connection);

@@ -43,8 +43,8 @@ export interface Fault {
    */
   action: FaultAction;
   /**
-   * Number of requests to affect. Default: 1. Can be `Infinity`. "stop-script" counts scripts instead, and
-   * "refuse-publish" counts scripts that publish.
+   * Number of requests to affect. Default: 1. Can be `Infinity`. For "stop-script", it counts scripts, and for
+   * "refuse-publish", scripts that publish.
    */
   times?: number;
   /** Delay in milliseconds for the delay actions and "cut-stream". Default: 0. */
@@ -58,8 +58,8 @@ export interface Fault {
   /** For "hang" and "status": run the commands first. Default false. */
   afterExecuting?: boolean;
   /**
-   * Number of `redis.call` or `redis.pcall` calls that "stop-script" allows. A script that makes fewer calls finishes
-   * normally. `Infinity` only counts the calls. Default: 0.
+   * How many `redis.call` or `redis.pcall` calls "stop-script" allows. A script with fewer calls finishes normally. Use
+   * `Infinity` to just count calls. Default: 0.
    */
   afterCalls?: number;
   /**
@@ -201,9 +201,10 @@ export class Faults implements FaultControl {
   }
 
   /**
-   * Ends a use of the fault that `#begin` reserved.
+   * Ends a reservation made by `#begin`.
    *
-   * @param used - Whether this use counts toward the fault's `times`. If not, the fault gets it back.
+   * @param used - Whether the reservation counts toward the fault's `times`. If not, it's added back to the fault's
+   * remaining uses.
    */
   #end(armed: Armed, used = false, hit = false): void {
     armed.running--;

@@ -79,8 +79,8 @@ export class Meter {
 
   async #look(): Promise<void> {
     const connection = await this.#engine.shared();
-    // Read `ownCalls` before sending INFO. The engine counts a command after it runs, so this INFO isn't included in
-    // its own reply and belongs to the next reading.
+    // Read `ownCalls` before sending INFO, so that the count excludes this INFO. The engine's statistics exclude it
+    // too, because the engine counts a command only after running it. The next reading includes it.
     const own = this.#engine.ownCalls;
     const reply = await this.#engine.own(connection, STATS_COMMAND);
     if (reply instanceof Error) throw new Error(`the Redis server rejected INFO: ${reply.message}`);
@@ -94,12 +94,12 @@ export class Meter {
 
 interface CommandStats {
   runId: string;
-  /** True for Valkey 9 and newer, whose Lua module runs a CONFIG GET whenever it is reset. */
+  /** True for Valkey 9 and newer, which runs a CONFIG GET whenever its Lua module is reset. */
   luaReadsConfig: boolean;
   calls: ReadonlyMap<string, number>;
 }
 
-/** Requests "all" because we need multiple sections, and before version 7, INFO accepts only one section name. */
+/** We need multiple INFO sections, but before version 7, INFO accepts only one section name. So we request "all". */
 const STATS_COMMAND: readonly string[] = ["INFO", "all"];
 
 const NO_STATS: CommandStats = { runId: "", luaReadsConfig: false, calls: new Map() };
@@ -116,7 +116,10 @@ const readStats = (info: string): CommandStats => ({
 
 const EMPTY_LUA = ["script|flush", "function|flush"];
 
-/** Counts the calls between two readings, starting from zero after a restart or CONFIG RESETSTAT. */
+/**
+ * Counts the calls between two readings. If a restart or CONFIG RESETSTAT reset the counters in between, counts the
+ * calls since the reset.
+ */
 const growth = (before: CommandStats, now: CommandStats): number => {
   const of = (name: string): number => {
     const calls = now.calls.get(name) ?? 0;

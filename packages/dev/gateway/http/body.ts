@@ -86,7 +86,10 @@ export const readBody = (incoming: IncomingMessage, maxBytes: number): Promise<B
 /** A name and its value, or a single word (`?NX`). */
 type QueryPair = readonly [name: string, value?: string];
 
-/** The raw request target. `URL` would remove empty and dot segments, which are data here. */
+/**
+ * The request's path and query. They're parsed without `URL`, which would remove empty and dot segments from the path.
+ * Here, those segments are command arguments.
+ */
 export interface Target {
   /** Percent-encoded segments after the first "/"; `/` has none. */
   segments: readonly string[];

@@ -76,7 +76,8 @@ const digest = (token: string): Buffer => createHash("sha256").update(token).dig
 const BEARER = /^Bearer +(.+)$/i;
 
 /**
- * Returns the access level of the header token, or else the query token. Invalid or missing tokens return `undefined`.
+ * Returns a token's access level, or `undefined` if the token is invalid or missing. The query token is used only if
+ * there's no Authorization header.
  */
 export type CheckToken = (authorization: string | undefined, queryToken?: string) => TokenAccess | undefined;
 

@@ -27,7 +27,7 @@ const parseChannel = (segments: readonly string[]): string => {
   return channel;
 };
 
-/** Returns the command of `/subscribe`, `/psubscribe` or `/monitor`, or `undefined` for other requests. */
+/** Returns the Redis command for a `/subscribe`, `/psubscribe`, or `/monitor` request, or else `undefined`. */
 export const streamCommand = ({ incoming, target }: AdmittedCall): string[] | undefined => {
   const [kind, ...rest] = target.segments;
   if (incoming.method === "HEAD") return undefined;
@@ -75,9 +75,9 @@ export const serveStream = async (
 };
 
 /**
- * Formats one event. Upstash's client would treat every `data: ` line as a separate message. So in a multiline payload,
- * lines after the first omit the space after the colon, and that client ignores them. Standards-compliant clients get
- * the whole payload.
+ * Formats one event. In a multiline payload, the first line starts with `data: ` and the others with `data:` (no
+ * space). Upstash's client would treat every `data: ` line as a separate message, but it ignores lines without the
+ * space. Standards-compliant clients get the whole payload.
  */
 const event = (data: string): string => {
   const [first, ...others] = data.split("\n");

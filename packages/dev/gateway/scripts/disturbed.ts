@@ -57,8 +57,8 @@ export const readOutcome = <R>(
   };
 };
 
-// The script's body runs under `xpcall`, which leaves a failed command's error table intact. Redis's `pcall` would
-// convert the table to a string, which the engine would then prefix with "ERR".
+// Run the script's body under `xpcall` rather than `pcall`, to keep a failed command's error table intact. Redis's
+// `pcall` would convert the table to a string, and the engine would then add "ERR" in front of that string.
 const prologue = ({ afterCalls, refusesPublish }: Disturbance, server: boolean): string => `
 return (function()
   local engine, globals, catch, xcatch = redis, _G, pcall, xpcall

@@ -12,7 +12,10 @@ interface ScriptFault extends Disturbance {
 /** Returns the faults for a script, given its command. */
 export type FindScriptFault = (script: readonly string[]) => ScriptFault | undefined;
 
-/** Maximum number of cached sources. Evicted scripts get no faults when called by digest. */
+/**
+ * Maximum number of cached script sources. Injecting a fault requires the source, so an evicted script runs without
+ * faults if it's called by digest.
+ */
 const REMEMBERED = 1_000;
 
 /** Injects script faults by rewriting the source, because engines don't support them natively. */
@@ -57,8 +60,10 @@ export class ScriptDisturber {
   }
 
   /**
-   * Returns the script's source if the engine has the script. If the client sent the source, first loads the fault-free
-   * version into the engine, so the client can still call it by digest after a "stop-script" fault.
+   * Returns the script's source, or `undefined` if the engine doesn't have the script.
+   *
+   * If the client sent the source, this first loads the script into the engine without faults. That way, the client can
+   * still call the script by digest after a "stop-script" fault.
    */
   async #known(connection: CommandRunner, { args, source }: Prepared): Promise<Argument | undefined> {
     if (source !== undefined) {

@@ -27,8 +27,8 @@ export const rewritten = (source: Argument, rewrite: (text: string) => string): 
 };
 
 /**
- * Commands that access keys implicitly, so the keys can't be declared in KEYS. SORT's BY and GET patterns also access
- * keys that its key specification omits.
+ * Commands that access keys without naming them, so a script can't declare those keys in KEYS. SORT has a similar
+ * problem: its key specification omits the keys that its BY and GET patterns access.
  */
 const WHOLE_DATABASE = ["flushall", "flushdb", "keys", "randomkey", "scan", "swapdb"];
 
@@ -66,12 +66,16 @@ const namedIn = (source: string, table: CommandTable, specs: ReadonlyMap<string,
 export type KeyCheck = (source: string) => string;
 
 /**
- * Generates the Lua prologue for `allow-key-locking` scripts. It shares the script's first line to preserve line
- * numbers, and replaces `redis` with a copy whose `call` and `pcall` check keys first. Keys are located using the
- * engine's key specifications. The prologue makes no Redis calls, so billing is unaffected.
+ * Generates the Lua prologue for `allow-key-locking` scripts. The prologue replaces `redis` with a copy whose `call`
+ * and `pcall` check a command's keys before running it. The engine's key specifications tell it which arguments are
+ * keys.
+ *
+ * The prologue goes on the script's first line, so line numbers don't change. It makes no Redis calls, so billing is
+ * unaffected.
  *
  * @param server - Whether the engine also exposes the API as `server`, as Valkey does.
- * @param declaredKeysOnly - Whether every key must be in KEYS. If false, sharing a hash tag with one is enough.
+ * @param declaredKeysOnly - Whether every key must be in KEYS. If false, a key is also allowed if it shares a hash tag
+ * with a key in KEYS.
  */
 export const keyCheck = (table: CommandTable, server: boolean, declaredKeysOnly: boolean): KeyCheck => {
   const specs = listSpecs(table);

@@ -12,8 +12,8 @@ export interface StoreContract {
   /** Closes a store that {@link StoreContract.makeStore} created. Called once per store, after the tests. */
   readonly closeStore?: (store: Store) => void | Promise<void>;
   /**
-   * Set to `false` to skip tests that send custom Lua, for stores that implement the commands natively, such as
-   * `memoryStore()` or a wrapper around it. Default: `true`.
+   * Set to `false` if the store implements the commands natively, like `memoryStore()` or a wrapper around it. This
+   * skips tests that send custom Lua. Default: `true`.
    */
   readonly runsLua?: boolean;
 }
