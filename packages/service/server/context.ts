@@ -7,7 +7,7 @@ export function inBackground(c: Context): (work: Promise<unknown>) => void {
     try {
       c.executionCtx.waitUntil(quiet);
     } catch {
-      // Long-running processes have no execution context. On other runtimes, it may have already ended.
+      // Long-running processes have no execution context. On other runtimes, the context may have already ended.
     }
   };
 }

@@ -61,7 +61,8 @@ export function forgetKey(service: Service, id: string): void {
 }
 
 /**
- * Counts a lookup against the unknown-ID limit, a leaky bucket. Returns a function that undoes this if the key exists.
+ * Counts a lookup against the limit on unknown IDs, which is a leaky bucket. Returns a function that refunds the
+ * lookup. Call that function if the key turns out to exist.
  */
 function charge(cache: { paidAt: number }, now: number): () => void {
   const paidAt = Math.max(cache.paidAt, now);

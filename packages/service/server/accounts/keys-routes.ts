@@ -66,7 +66,8 @@ export const revokeKey: Handler<"revokeKey"> = async (c, { params: { id } }) => 
   const { service, principal } = c.var;
   await checkCallerAgain(c);
   const record = await findKey(service, id);
-  // An earlier request may have deleted the key without getting the database's reply, so it could still be cached.
+  // A missing key could still be cached, because an earlier request may have deleted it but never received the
+  // database's reply.
   if (record === undefined) forgetKey(service, id);
   if (record === undefined || !canManage(principal, record))
     throw new Problem("not-found", "There is no API key with this ID.");

@@ -23,7 +23,10 @@ export function mayReadResponses(principal: Principal): boolean {
   return hasScope(principal, "locks:acquire") || hasScope(principal, "locks:admin");
 }
 
-/** Minimum stream duration, even for a token accepted only because of clock skew tolerance. */
+/**
+ * A stream can stay open at least this long, even if its token has expired and was accepted only because of the clock
+ * skew tolerance.
+ */
 const MIN_STREAM_MS = 1000;
 
 /** Returns the principal's maximum stream duration, or `Infinity` if it never expires. */
@@ -33,7 +36,9 @@ export function msUntilExpiry({ expiresAt = Number.POSITIVE_INFINITY }: Principa
 
 export { mayName, mayPrefix };
 
-/** Returns the longer prefix if it starts with the other, or an empty array. */
+/**
+ * If one prefix starts with the other, returns an array containing the longer prefix. Otherwise returns an empty array.
+ */
 export function commonPrefix(one: string, other: string): string[] {
   if (one.startsWith(other)) return [one];
   return other.startsWith(one) ? [other] : [];

@@ -60,7 +60,10 @@ export function alertFor(
 /** Slack rejects the entire message if a link reaches 3,000 characters. */
 const MAX_PATH_LENGTH = 2000;
 
-/** Returns the name as a URL path, or "" (linking to the list) if it's too long or has an unpaired surrogate. */
+/**
+ * Returns the name as a URL path. If the path is too long or the name has an unpaired surrogate, returns "", so the
+ * alert links to the list page instead.
+ */
 function toPath(name: string): string {
   const path = name.isWellFormed() ? `/${encodeURIComponent(name)}` : "";
   return path.length > MAX_PATH_LENGTH ? "" : path;

@@ -37,8 +37,8 @@ export interface Changes {
 }
 
 /**
- * Up to this many new problems per rule get their own alerts. Above that, they're grouped into one. Job rules have a
- * higher limit because they matter most.
+ * Maximum number of new problems per rule that get individual alerts. If a rule has more, they're grouped into one
+ * alert. Job rules have a higher limit because they matter most.
  */
 const MAX_SINGLE: Readonly<Record<Rule, number>> = { failed: 20, overdue: 20, held: 3, waited: 3, loss: 3 };
 const COLLECTED_MS = 900_000;
@@ -48,15 +48,16 @@ const MAX_PROBLEMS = 1000;
 /** How often the stored record of open alerts is rewritten. If the record expired, the alerts would be sent again. */
 const RENEW_MS = 86_400_000;
 /**
- * No check takes this long. If a stored `checkedAt` is further ahead of this check's start, it came from a bad clock
- * and must not block alerts.
+ * No check takes this long. If the stored `checkedAt` is more than this long after the current check started, it came
+ * from a bad clock and must not block alerts.
  */
 const MAX_CHECK_MS = 60_000;
 
 /** Returns the new and resolved alerts that a webhook hasn't received yet. */
 export function findChanges(before: Reported, check: Check, options: AlertsOptions): Changes {
   const ageMs = check.startedAt - before.checkedAt;
-  // Another instance already reported a check that started after this one. Reporting this older data would undo that.
+  // Another instance has already reported a newer check. Report nothing, because this check's older data would undo
+  // that report.
   if (ageMs < 0 && ageMs > -MAX_CHECK_MS)
     return { alerts: [], resolved: [], reported: undefined, isPostponed: true };
   const { lasting, resolved, hasEnded } = endAlerts(before.open, check, options);

@@ -14,7 +14,7 @@ import { latestFailure, type Plan } from "./schedule.ts";
 import { reportTrouble } from "./send.ts";
 import { type Check, HELD_MS, WAITED_MS } from "./state.ts";
 
-/** Maximum interval between checks of a tenant with locks in use. Doubled if it has none. */
+/** Maximum interval between checks of a tenant. The interval is doubled for a tenant with no locks in use. */
 const MAX_PAUSE_MS = 300_000;
 
 interface Task {
@@ -115,7 +115,8 @@ function nextCheckOfLocks(
 }
 
 function nextCheckOfJobs({ jobs, readAt }: AllJobs): number {
-  // A tenant without jobs needs no scheduled job read, because its lock checks already run often enough.
+  // If the tenant has no jobs, don't schedule a check just to read them. The checks scheduled for its locks already run
+  // often enough.
   const allAt = jobs.length > 0 ? readAt + JOBS_PACE.alerts() : Infinity;
   return earliest(
     jobs.flatMap(({ checkAt }) => checkAt ?? []),

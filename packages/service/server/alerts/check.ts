@@ -50,8 +50,9 @@ async function checkDueTenants(
 ): Promise<void> {
   const signals = await readSignals(own);
   const known = new Map(signals.plans.map((plan) => [plan.tenant, plan]));
-  // `signals.activeAt` is the latest activity in any tenant. It's only compared with the operator's plan, which is
-  // enough to get past the early return below. Each tenant's own activity is read after that.
+  // `signals.activeAt` is the time of the latest activity in any tenant. Compare it with the operator's plan only.
+  // That's enough for activity in any tenant to prevent the early return below, after which each tenant's own activity
+  // is read.
   const mayBeDue = (plan: Plan) =>
     isDue(own, plan, plan.tenant === undefined ? signals.activeAt : 0, signals);
   if (!everything && known.size > 0 && !signals.plans.some(mayBeDue)) return;

@@ -8,7 +8,10 @@ import { liveWaiters, type SeenLock } from "../inventory/seen-lock.ts";
 export type Rule = "failed" | "overdue" | "held" | "waited" | "loss";
 
 export interface Finding {
-  /** Stable while the problem lasts. Based on the fencing token for a hold, and on the name for a queue or job. */
+  /**
+   * Identifies the problem for as long as it lasts. A hold's key is based on its fencing token. A queue's or job's key
+   * is based on its name.
+   */
   readonly key: string;
   /** Distinguishes this problem from a later one with the same key. Unlike `since`, it's stable across checks. */
   readonly occurrence?: number | undefined;

@@ -11,7 +11,9 @@ import type { Check } from "./state.ts";
 
 /** Database requests needed to send alerts and store the plans. */
 export const SEND_REQUESTS = 4;
-/** How long an instance has to send. If it crashes, another instance sends the alerts after this time. */
+/**
+ * How long an instance has to send the alerts it claimed. If it crashes, another instance sends them after this time.
+ */
 const CLAIMED_MS = 30_000;
 const REPORTED_MS = 30 * 86_400_000;
 const TIMEOUT_MS = 10_000;
@@ -51,8 +53,8 @@ export async function sendChanges(
 }
 
 /**
- * Sends one webhook its changes. Each subject is claimed first, so only one instance sends it. Returns the subjects
- * that still have unsent changes.
+ * Sends changes to one webhook. Claims each subject first, so only one instance sends that subject's alerts. Returns
+ * the subjects that still have unsent changes.
  */
 async function sendTo(
   own: TenantContext,

@@ -37,7 +37,10 @@ export interface Check {
 
 export type OpenProblem = Pick<Finding, "key" | "rule" | "since">;
 
-/** `unwatched` means the problem wasn't resolved, but its job is gone or its rule is disabled. */
+/**
+ * `unwatched` means the problem is no longer monitored, because its job is gone or its rule is disabled. It doesn't
+ * count as resolved.
+ */
 export type State = "open" | "resolved" | "unwatched";
 
 export const HELD_MS = 3_600_000;

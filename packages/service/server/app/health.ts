@@ -9,8 +9,8 @@ import { stopping } from "../locks/delivery.ts";
 /** How long a successful probe is cached. Health checks are unauthenticated, and every command is billed. */
 const GOOD_FOR_MS = 1000;
 /**
- * The probe normally runs a Lua script. With alerts enabled, it only does so this often, and in between it shares the
- * alert check's Redis command.
+ * The probe normally runs a Lua script. If alerts are enabled, it runs the script only once in this period. The other
+ * probes use the Redis command that the alert check needs anyway.
  */
 const PROVEN_MS = 3_600_000;
 

@@ -19,11 +19,11 @@ const PATHS = ["/v1/*", "/healthz", "/metrics", "/openapi.json"];
 const SIGNED_PATHS = ["/v1/*", "/metrics"];
 
 /**
- * Creates the lock service as a Hono app with all API routes. Serve it standalone, or mount it:
- * `app.route("/", lockService(options))`.
+ * Creates the lock service as a Hono app with all API routes. Serve it standalone, or mount it: `app.route("/",
+ * lockService(options))`.
  *
- * @param options - The options, or a function that returns them from the request context. Workers need the function
- * because their bindings arrive with each request. Requests with equal options share service state.
+ * @param options - The options, or a function that returns them from the request context. Use a function on Workers,
+ * where bindings arrive with each request. Requests with equal options share service state.
  * @throws Problem `misconfigured` if the options are invalid. If `options` is a function, each request returns this
  * error as a 503 instead.
  */

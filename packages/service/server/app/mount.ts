@@ -53,7 +53,10 @@ export function mountRoutes(app: ServiceApp): void {
 type Params = Readonly<Record<string, string>>;
 type Answer = (c: ServiceContext, params: Params) => Promise<Response>;
 
-/** Handlers by method and path, used when a proxy has decoded the name. */
+/**
+ * Handlers by method and path. `answerUnknown` uses this to route a request when a proxy has decoded the slashes in its
+ * lock or job name.
+ */
 const answers = /* @__PURE__ */ new Map<string, Answer>();
 
 function mount(app: ServiceApp, route: Route, handler: Handler<never>): void {
@@ -95,8 +98,8 @@ function givenNames(url: string, inPath: Params): { readonly given: Params; read
 
 /**
  * Handles requests that matched no route, either because a proxy decoded the slashes in a name or because the name is
- * empty. The method and path suffix are enough to identify the intended route, which then handles the request. It
- * rejects an empty name as invalid.
+ * empty. Identifies the intended route from the method and the path suffix, and calls that route's handler. If the name
+ * is empty, the handler rejects it as invalid.
  */
 export async function answerUnknown(c: ServiceContext): Promise<Response> {
   const method = c.req.method === "HEAD" ? "get" : c.req.method.toLowerCase();

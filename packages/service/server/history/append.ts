@@ -42,7 +42,8 @@ export async function appendEvents(context: TenantContext, events: readonly Even
 }
 
 /**
- * @param renews - Whether to set the TTLs. If false, a missing stream isn't created, and each event's reply is `null`.
+ * @param renews - Whether to set the TTLs. If this is false and the stream doesn't exist, Redis doesn't create the
+ * stream and replies `null` for each event.
  */
 function addToStream(
   { service, keys }: TenantContext,
@@ -53,7 +54,7 @@ function addToStream(
   const { events: max, keepMs } = service.options.history;
   for (const event of events)
     pipeline.xadd(keys.events, "*", toFields(event), { ...atMost(max), nomkStream: !renews });
-  // Only a notification. Followers read the stream itself, so they never miss or duplicate events.
+  // This message only wakes the followers. They read the events from the stream, so they never miss or duplicate any.
   pipeline.publish(keys.events, announcement(events.map(({ name }) => name)));
   if (!renews) return pipeline;
   pipeline.xtrim(keys.events, { strategy: "MINID", exactness: "~", threshold: Date.now() - keepMs });

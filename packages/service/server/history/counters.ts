@@ -39,7 +39,10 @@ export function increments(
 
 interface Counted {
   readonly total: number;
-  /** For each of `BOUNDS`, how many events took at most that long. `timed` counts all events with a duration. */
+  /**
+   * For each bound in `BOUNDS`, the number of events that took at most that long. `timed`, below, is the total number
+   * of events that have a duration.
+   */
   readonly atMost: readonly number[];
   readonly timed: number;
   readonly sumMs: number;

@@ -6,7 +6,7 @@ import { eventsAfter, isAfter, latestId } from "./entries.ts";
 const BATCH = 500;
 const MAX_COUNT = 2000;
 const BEAT_MS = 1000;
-/** A subscriber is presumed dead after this long without a heartbeat, and so is a read that takes this long. */
+/** A subscriber is presumed dead after this long without a heartbeat. A read is presumed dead if it takes this long. */
 const GONE_MS = 5000;
 
 /**
@@ -42,8 +42,8 @@ export class Feed {
   }
 
   /**
-   * Subscribes on behalf of all followers. `end` is called if the database closes the subscription, and must abort
-   * `ending`.
+   * Subscribes on behalf of all followers. If the database closes the subscription, this calls `end`, which must abort
+   * the `ending` signal.
    */
   async listen(wake: () => void, ending: AbortSignal, end: () => void): Promise<void> {
     const isSubscribed = this.#listeners.has(ending);

@@ -85,7 +85,10 @@ function hasEnded({ at, fence }: LockEventBody, end: Ended | undefined): boolean
 const LATE_MS = 60_000;
 const MAX_EARLY = 500;
 
-/** Returns the recent lease ends whose `acquired` event hasn't been seen yet and may still be recorded. */
+/**
+ * Returns the leases that ended recently but whose `acquired` event hasn't been seen yet. That event may still be
+ * recorded.
+ */
 export function earlyEnds(ended: ReadonlyMap<string, Ended>): Ended[] {
   const now = Date.now();
   return [...ended.values()].filter(({ at, wasOpen }) => !wasOpen && now - at < LATE_MS).slice(-MAX_EARLY);

@@ -23,7 +23,7 @@ export interface Position {
   /** Events before this time were dropped unprocessed; 0 if there were none. */
   readonly since: number;
   readonly read: number;
-  /** The first event's time during the initial pass over the history; otherwise 0. */
+  /** While the history is being processed for the first time, this is the time of its first event. Otherwise it's 0. */
   readonly firstAt: number;
   /** Lease ends whose grants haven't been read yet. */
   readonly early: readonly Ended[];
@@ -46,7 +46,10 @@ function positionIn(answer: unknown): Position {
   };
 }
 
-/** Returns the position, the locks with leases due to expire by `over`, and the earliest expiration among the rest. */
+/**
+ * Returns the history position, the locks that have a lease expiring at or before the time `over`, and the earliest
+ * expiration among the other locks.
+ */
 export async function positionAndDue({ db: { redis }, keys }: TenantContext, over: number, max: number) {
   const pipeline = redis.pipeline();
   pipeline.hmget(keys.reader, ...FIELDS);

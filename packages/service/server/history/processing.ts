@@ -99,7 +99,7 @@ async function processStep(context: TenantContext): Promise<Step> {
   const after = [...before].map(
     ([name, holds]) => [name, heldAfter(holds, byName.get(name) ?? [], ended)] as const,
   );
-  // If the page was full, expire nothing, because a lease's end may be among the unread events.
+  // If the page was full, don't mark any lease as expired. The event that ended the lease may be on a later page.
   const endings = await findExpired(context, new Map(after), full ? 0 : expiredBefore);
   const to = {
     at: last,
@@ -116,7 +116,10 @@ async function processStep(context: TenantContext): Promise<Step> {
   return { events, expired: endings.expired, more: full || endings.more || due.length === MAX_DUE };
 }
 
-/** Computes the time from which statistics are complete. Earlier events were dropped unprocessed. */
+/**
+ * Computes `since`, the time when the statistics start to be complete. Events before that time were dropped from the
+ * history without being processed.
+ */
 async function completeness(
   { db, keys }: TenantContext,
   { at, since, read, firstAt }: Position,

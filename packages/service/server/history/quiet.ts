@@ -18,13 +18,13 @@ export interface Reading {
 }
 
 /**
- * How long a reading is trusted. Events that other instances add in the meantime normally aren't delayed, because each
- * instance processes its own. They only wait this long if that instance dies.
+ * How long a reading is trusted. This normally doesn't delay events that another instance adds in the meantime, because
+ * each instance processes the events it adds. Those events only wait this long if the other instance dies.
  */
 const TRUSTED_MS = 300_000;
 /**
- * How far in the past a renewed lease's stored expiration can be before history processing must rewrite it. Rewriting
- * it also refreshes the TTL of the Redis keys that store it.
+ * Renewing a lease doesn't update the expiration that history processing stored for it. Once that stored expiration is
+ * this far in the past, processing must rewrite it. The rewrite also refreshes the TTLs of the Redis keys involved.
  */
 const MAX_BEHIND_MS = 1_800_000;
 
@@ -45,13 +45,14 @@ export function noteActivity({ service, tenant = "" }: TenantContext): void {
 /**
  * Whether this instance knows that the history has nothing to process.
  *
- * @param since - Readings before this time are ignored.
+ * @param since - A saved `Reading` is ignored if it was taken before this time.
  */
 export function isQuiet(context: TenantContext, since = 0): boolean {
   const { service, tenant = "" } = context;
   const reading = readings(service).get(tenant);
   const now = Date.now();
-  // A request's events are written after its response, so a reading taken within `GRACE_MS` may have missed them.
+  // A request's events are written after its response. A reading taken less than `GRACE_MS` after the request may have
+  // missed them.
   const writtenAt = (activeAt(service).get(tenant) ?? 0) + GRACE_MS;
   if (reading === undefined || reading.at < Math.max(since, writtenAt)) return false;
   if (Math.abs(now - reading.at) >= TRUSTED_MS || reading.nextDueAt <= now - GRACE_MS) return false;

@@ -53,7 +53,8 @@ async function complete(
   const { type, fence, expiresAt, holder } = event;
   return {
     ...event,
-    // Use the fencing token's time, because a grant delivered by wake-up is recorded late.
+    // For a grant, take the time from the fencing token, because a grant that's delivered by a wake-up is recorded some
+    // time after it happened.
     at: type === "acquired" && fence !== undefined ? Math.min(now, grantedAt(fence)) : now,
     ...actor,
     holder: attempt === undefined ? holder : await attemptHash(attempt),

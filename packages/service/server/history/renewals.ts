@@ -4,9 +4,9 @@ import type { TenantContext } from "../instance/tenant.ts";
 import type { Hold, Holds } from "./holds.ts";
 import { DAY_MS } from "./minutes.ts";
 
-// Renewals aren't history events, so they're tracked separately. Each instance remembers the renewals it served, to
-// avoid inspecting those locks. It also stores one periodically, so other instances can tell when a crashed holder's
-// lease expired.
+// Renewals aren't history events, so they're tracked separately. Each instance remembers the renewals it served, so it
+// doesn't have to inspect those locks. It also periodically writes a lease's latest renewal to the database, so other
+// instances can tell when a crashed holder's lease expired.
 
 /** Times use the service's clock. */
 interface Renewal {

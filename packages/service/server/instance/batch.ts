@@ -6,7 +6,10 @@ import { type CommandReply, RedisClient } from "./client.ts";
 import { type Command, DatabaseUnavailable } from "./database.ts";
 import type { Service } from "./service.ts";
 
-/** A batch's share of a free-plan Worker's 50 subrequests. Authentication and the lock itself need the rest. */
+/**
+ * Maximum database requests per batch. A free-plan Worker can send 50 subrequests, and the rest are needed for
+ * authentication and the lock operation.
+ */
 const MAX_REQUESTS = 40;
 /** Limits request and reply size. */
 const MAX_ARGUMENTS = 20_000;
@@ -43,7 +46,10 @@ export class Batch {
     this.#requests += count;
   }
 
-  /** Collects commands until the next event loop turn, and while earlier commands are in flight. */
+  /**
+   * Collects commands and sends them together on the next event loop turn. If earlier commands are still in flight, it
+   * keeps collecting until their reply arrives, for up to `MAX_WAIT_MS`.
+   */
   #combine(client: RedisClient): Send {
     let waiting: Waiting[] = [];
     let previous: Promise<unknown> = Promise.resolve();

@@ -42,7 +42,8 @@ export function newerFormat(what: string): Problem {
 const TIMEOUT_MS = 3000;
 
 /**
- * Awaits a Redis reply with a timeout. Replaces the client's errors, which quote the command and could leak secrets.
+ * Awaits a Redis reply with a timeout. Converts the Redis client's errors to `Problem` errors, because the originals
+ * quote the command and could leak secrets.
  */
 export async function awaitReply<T>(asked: Promise<T>): Promise<T> {
   const reply = asked.then((value) => ({ value }));
@@ -59,7 +60,8 @@ export function databaseProblem(error: unknown): Problem {
   if (name !== "UpstashError") return new DatabaseUnavailable();
   if (/^(?:WRONGPASS|NOAUTH|Unauthorized)/i.test(message))
     return misconfigured(`the database rejected ${OPTION_NAMES.token}.`);
-  // Keep only the words before any value, such as "ERR max requests limit exceeded".
+  // Keep only the plain words at the start of the message, such as "ERR max requests limit exceeded". Drop any values
+  // that follow.
   const [why = ""] = /^[A-Z]+ [A-Za-z ,-]*[A-Za-z](?=[^\w]|$)/.exec(message) ?? [];
   return new Problem("refused", `The database rejected a command from this service${why && `: ${why}`}.`, {
     members: { reason: findRefusalReason(message) },
