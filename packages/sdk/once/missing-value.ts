@@ -1,7 +1,12 @@
-/** Matches what a template literal produces for a missing header or field, between separators. */
+/**
+ * Matches the text that a template literal produces for a missing header or field, unless it's part of a longer word.
+ */
 const MISSING_VALUE = /(?<![\p{L}\p{N}])(null|undefined|NaN|\[object \w+\])(?![\p{L}\p{N}])/gu;
 
-/** Checking for these first usually avoids compiling the pattern, which costs milliseconds of Worker CPU time. */
+/**
+ * A quick check for these strings usually avoids compiling `MISSING_VALUE`, which takes milliseconds of a Worker's CPU
+ * time.
+ */
 const MARKERS = ["null", "undefined", "NaN", "[object "];
 
 const EMAIL_ADDRESS = /[\w.+-]{1,64}@[a-zA-Z\d.]+/g;
@@ -17,8 +22,8 @@ export function findMissingValues(text: string): string[] {
 }
 
 /**
- * Masks "null" in an email address, because Null is also a surname (`john.null@example.com`). It still counts as a
- * missing value if it's the entire local part or domain.
+ * Masks "null" in an email address, because Null is also a surname (`john.null@example.com`). If "null" is the entire
+ * local part or domain, it isn't masked and still counts as a missing value.
  */
 function withoutSurname(address: string): string {
   return /^null@|@null$/.test(address) ? address : address.replaceAll("null", "name");

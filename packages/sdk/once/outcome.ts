@@ -16,8 +16,8 @@ export type OnceOutcome<T> = {
    */
   readonly result: T;
   /**
-   * Why the result couldn't be stored, if it wasn't. The function doesn't run again. Only the call that ran it has the
-   * result; for other calls, `result` is `undefined`.
+   * Set to the reason if the result couldn't be stored. The function still doesn't rerun. Only the call that ran it has
+   * the result; for other calls, `result` is `undefined`.
    */
   readonly resultDropped?: string;
 } & (
@@ -33,7 +33,9 @@ export type OnceOutcome<T> = {
 export interface OnceSkipped {
   readonly outcome: "skipped";
   readonly result?: undefined;
-  /** Milliseconds until the other call's lease expires unless renewed. A crashed call stops blocking by then. */
+  /**
+   * Milliseconds until the other call's lease expires unless renewed. If that call crashed, the key is free by then.
+   */
   readonly retryAfterMs: number;
 }
 

@@ -6,9 +6,9 @@ export interface Busy {
   readonly state: "busy";
   /** The attempt number that the holder is running or about to start. */
   readonly attempt: number;
-  /** False if the attempt hasn't started or may have ended, meaning the lock's state is about to change. */
+  /** False if the attempt hasn't started or may have ended. In either case, the lock's state is about to change. */
   readonly isRunning: boolean;
-  /** Time until the lease expires unless renewed, and time since it was acquired. */
+  /** `freeInMs` is the time until the lease expires unless renewed. `heldForMs` is the time since it was acquired. */
   readonly freeInMs: number;
   readonly heldForMs: number;
 }

@@ -51,7 +51,10 @@ function computeRetention<T>(keep: (result: T) => number, result: T): Retention 
   return { keepForMs: ms <= 0 ? 0 : Math.min(Math.max(Math.floor(ms), min), max) };
 }
 
-/** Keeps the result despite the error, because the caller's retry would otherwise repeat completed work. */
+/**
+ * Used when the `keepForMs` callback fails. The result is still kept, because the caller's retry would otherwise repeat
+ * completed work.
+ */
 function fallbackRetention(what: string, options: { readonly cause?: unknown } = {}): Retention {
   const message =
     `keepForMs ${what}: it must return a number of milliseconds for every result. Your function ran, and later ` +

@@ -57,7 +57,8 @@ export function startSeparately(context: TaskContext, plan: OncePlan): TryStart 
     if (precheck.state !== "running" && precheck.state !== "busy") return toFinalStart(precheck);
     const isRunning = precheck.state === "running";
     const needsRecord = plan.acceptsShared && !plan.skipsIfRunning;
-    // If the key looks free, save a request: skip the read here, and do it below only if the lock turns out to be held.
+    // If the key looks free, don't read the record yet, which saves a request. It's read below if the lock turns out to
+    // be held.
     const readsFirst = needsRecord && (plan.shareFailure || isRunning || awaitedAttempt > 0);
     let record = readsFirst ? await readRecord() : null;
     const shared = findShared(plan, record, awaitedAttempt);

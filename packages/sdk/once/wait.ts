@@ -23,7 +23,7 @@ export interface Wait {
   close(): void;
 }
 
-/** How long to wait for the event stream to open before polling in the meantime. */
+/** How long to wait for the event stream to open. After that, the call polls until the stream is open. */
 const STREAM_GRACE_MS = 500;
 /**
  * Poll delays when no notification is expected. `maxMs` is below the shortest time that a record is kept (1 second), so
@@ -36,7 +36,10 @@ const POLLING = { firstMs: 50, factor: 1.5, maxMs: 800 };
  */
 const LISTENING = { firstMs: 1000, factor: 2, maxMs: 5000 };
 
-/** Returns a factory for each call's wait. `requestsPerTry` is how much of `maxRequests` one try consumes. */
+/**
+ * Returns a function that creates a `Wait` for each call. `requestsPerTry` is the number of requests that each try
+ * counts toward `maxRequests`.
+ */
 export function createWaits(
   clock: Clock,
   subscribe: Subscribe | undefined,
@@ -53,7 +56,7 @@ function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: nu
   let triesLeft = maxTries;
   const isOver = () => remainingMs() <= 0 || triesLeft <= 0;
   let listener: Listener | undefined;
-  /** Whether the stream was open before the latest try, so no later notification can be missed. */
+  /** Whether the stream was already open before the latest try. If so, no notification since that try can be missed. */
   let wasListening = false;
   let graceMs = STREAM_GRACE_MS;
   let polls = 0;
@@ -70,8 +73,9 @@ function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: nu
   }
 
   /**
-   * Waits up to `ms`. Each failed attempt notifies all waiters, and one of them runs next. Notifications after the
-   * first are throttled to the polling rate; otherwise each waiter would send one request per other waiter.
+   * Waits up to `ms` for a notification. Each failed attempt notifies all waiters, but only one of them runs next. If
+   * the attempts kept failing, each waiter would send one request for every other waiter. To limit that, notifications
+   * after the first are throttled to the polling rate.
    */
   async function awaitNotification(inbox: Listener["inbox"], ms: number): Promise<void> {
     const throttleMs = notifications === 0 ? 0 : Math.min(backoffMs(POLLING, notifications - 1), ms);

@@ -49,7 +49,8 @@ export interface OpenRuns {
 }
 
 /**
- * @param ownLocks - The locks client, if this client created it. Otherwise, only this client's run leases are ended.
+ * @param ownLocks - The locks client, if this client created it. `close()` then closes that client too. If this is
+ * `undefined`, `close()` ends only the leases of this client's runs.
  */
 export function createOpenRuns(apiName: string, clock: Clock, ownLocks: Closable | undefined): OpenRuns {
   const current = perRequest(() => ({ count: 0, leases: new Set<LeaseState>() }));

@@ -42,13 +42,15 @@ local function describe_result()
   return { 'succeeded', task.result_stored, task.result, Task.types_of_result(task) }
 end
 
--- Returns the awaited outcome, or nil. Only calls that waited get a result that isn't kept, or an error.
+-- Returns the outcome of the attempt that this call waited for, or nil. Errors and results that aren't kept
+-- are shared only with calls that waited.
 local function find_shared_reply()
   if Task.has_shared_result(task) then
     if Task.has_other_fingerprint(task, args.fingerprint) then return nil end
     return describe_result()
   end
-  -- Check the error, not the state: an attempt that threw after losing its lease is "abandoned".
+  -- Detect a failure by its error, not its state. An attempt that threw after losing its lease has the state
+  -- "abandoned" instead of "failed".
   if not args.shares_failure or (task.error or '') == '' then return nil end
   return { 'failed', task.error, task.result or '' }
 end

@@ -20,7 +20,8 @@ local args = {
   lock_at_most_ms = tonumber(ARGV[5]),
   keep_ms = tonumber(ARGV[6]),
   fingerprint = ARGV[7],
-  -- Without a lease: whether the client knows that the lock holder is running this exact task.
+  -- Whether the client knows that the lock holder is running this exact task. Only used in a request without
+  -- a lease.
   held_for_task = ARGV[8] == '1',
   -- Whether the call gives up if the lock is held, and so needs to know when to retry.
   final_if_busy = ARGV[9] == '1',

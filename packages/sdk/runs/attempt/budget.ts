@@ -12,17 +12,20 @@ export interface RequestBudget {
 }
 
 /**
- * Requests set aside to check for work, try the lock, read its holder, check again, begin, list the job, finish, and
- * release or record a failure.
+ * The requests set aside for a call's fixed steps: checking for work, trying the lock, reading its holder, checking
+ * again, beginning, listing the job, finishing, and either releasing the lock or recording a failure.
  */
 const FIXED_REQUESTS = 9;
 /** Begin, finish, and record a failure. */
 const REQUESTS_PER_RETRY = 3;
-/** Leaves at least four requests each for waiting, renewals, and retries. A wait needs four to use notifications. */
+/**
+ * The smallest allowed `maxRequests`. It leaves four requests each for waiting, renewals, and retries, because a wait
+ * needs four requests to use notifications.
+ */
 const MIN_REQUESTS = FIXED_REQUESTS + 3 * 4;
 const RENEWALS_PER_TTL = 3;
 
-/** Splits what's left after the fixed requests equally among waiting, renewals, and retries. */
+/** Subtracts the fixed requests, then splits the rest equally among waiting, renewals, and retries. */
 export function splitBudget(maxRequests: number | undefined): RequestBudget {
   const total =
     maxRequests === undefined
@@ -33,8 +36,8 @@ export function splitBudget(maxRequests: number | undefined): RequestBudget {
 }
 
 /**
- * Returns a TTL long enough for the renewal budget to cover `lockAtMostForMs`: `requestedMs` if set, otherwise at least
- * `defaultMs` (capped at `lockAtMostForMs`).
+ * Returns a TTL long enough that the budgeted renewals can keep the lease alive for `lockAtMostForMs`. Uses
+ * `requestedMs` if it's set. Otherwise, uses `defaultMs`, raised if necessary and capped at `lockAtMostForMs`.
  *
  * @throws HoldfastError `invalid-argument` if `requestedMs` needs too many renewals.
  */

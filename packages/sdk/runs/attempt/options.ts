@@ -22,7 +22,7 @@ export interface CommonOptions {
    */
   readonly ttlMs?: number;
   /**
-   * How long the function can continue after a lost lease aborts `run.signal`, before the call rejects. Range: 0 to
+   * How long the call waits for the function after a lost lease aborts `run.signal`. Then it rejects. Range: 0 to
    * 86,400,000 ms. Default: 5,000.
    */
   readonly graceMs?: number;
@@ -32,9 +32,9 @@ export interface CommonOptions {
    */
   readonly maxResultLength?: number;
   /**
-   * Maximum number of requests per call, for platforms that limit them. Polls are spread over `waitMs`, `ttlMs` (unless
-   * you set it) grows until its renewals fit, and `backoff` makes fewer retries. Requests that are retried after a
-   * failure or that load a script don't count toward the limit. Range: 21 to 1,000,000. Default: unlimited.
+   * Maximum requests per call, for platforms that limit them. To fit, the call spreads polls over `waitMs`, raises
+   * `ttlMs` (unless you set it) to renew less often, and makes fewer `backoff` retries. Script loads and retries of
+   * failed requests don't count. Range: 21 to 1,000,000. Default: unlimited.
    */
   readonly maxRequests?: number;
   /** Cancels a wait, rejecting with the signal's reason, and aborts `run.signal`. */

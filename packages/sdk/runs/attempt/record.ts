@@ -80,7 +80,7 @@ async function sendEnd(clock: Clock, forMs: number, finish: Finish, record: EndR
   }
 }
 
-/** How long to retry a withdrawal: the default TTL, since the attempt has no lease to go by. */
+/** How long to retry a withdrawal. The attempt has no lease to take a TTL from, so this is the default TTL. */
 const WITHDRAW_FOR_MS = 30_000;
 
 /** Cancels an attempt in the background if the store may have started it but the function never ran. */
@@ -120,8 +120,8 @@ export async function withdrawWithBackoff(
 }
 
 /**
- * Whether the daily or monthly quota is exhausted. Excludes a full database, which may stop a script partway and can
- * recover sooner.
+ * Whether the daily or monthly quota is exhausted. Returns false for a full database, because that error may stop a
+ * script partway and can clear up sooner than a quota resets.
  */
 function isQuotaExceeded(error: unknown): boolean {
   return hasCode(error, "refused") && error.reason === "quota" && !(error instanceof UnacknowledgedError);

@@ -8,7 +8,8 @@ const REDACTED = "***";
  * the secret. That text is kept, as is the text after the secret, which often explains the failure.
  */
 const SECRETS = [
-  // URL credentials. A password may contain an unescaped slash, but digits after the colon are a port.
+  // URL credentials. A password may contain an unescaped slash. If only digits follow the colon, they're read as a port
+  // instead of a password.
   /(:\/\/)(?:[^\s/?":[]*:(?!\d+\b|\s)(?:(?!:\/\/)[^@\n])*(?=@)(?:(?!:\/\/)\S)*|[^\s/?"]*)(?=@)/g,
   // Telegram, Discord, and Slack put tokens in the path.
   /(\/bot\d+:|\/api\/webhooks\/\d+\/|hooks\.slack\.com(?:\/\w+){1,4}\/)[\w-]+/g,
@@ -16,8 +17,8 @@ const SECRETS = [
   /((?:password|pwd|secret|token|signature|(?:api|access|secret)[_-]?key|[?&#](?:code|appid|[\w-]{0,32}(?:key|sig|auth|jwt|pass|session|credential)))=)(?:"[^"]*"|'[^']*'|[^\s&;"]+)/gi,
   // A quoted field in JSON or in an object printed by Node.
   /((?:[{,]\s*|["'])[\w-]{0,32}(?:password|pwd|secret|token|(?:api|access|secret)[_-]?key|authorization|cookie)\\?["']?(?::| =>) ?(\\?["'])).*?(?=(?<!\\)\2(?!\w)|$)/gis,
-  // A header value, unless it's a plain word, as in "Card authorization: declined". Also matches a quoted bearer token,
-  // because fetch's errors quote a header value that contains a line break.
+  // A header value. A plain word isn't redacted, so "Card authorization: declined" stays readable. This also matches a
+  // bearer token in quotes: when a header value contains a line break, fetch quotes that value in its error.
   /(\b[Aa]uthorization: ?|\b[Bb]earer |-(?:[Kk]ey|KEY|[Tt]oken|TOKEN|[Ss]ecret): )(?:(?<=uthorization: ?)[A-Za-z-]{1,15} )?(?!(?:[A-Z]?[a-z_]{1,20}|[A-Z_]{1,20})(?![.:]?[\w+/=~-]))(?:(?<="Bearer )[^"]+|[\w+/.=:~-]{6,})/g,
   // A labeled value. It must contain a digit, so that a plain word after "Invalid token: " is kept.
   /((?:password|secret|token|api_?key): )(?=[\w+/.=-]{0,64}\d)[\w+/.=-]{6,}/gi,

@@ -8,10 +8,16 @@ import type { Plan } from "./plan.ts";
  * only once, so giving up would lose the run.
  */
 export const JOB_START_MS = 10_000;
-/** A job with `attempts: 1` is the least likely to be redelivered, so it retries for 30 seconds total. */
+/**
+ * A job with `attempts: 1` is the least likely to be redelivered, so its start request is retried for 30 seconds in
+ * total.
+ */
 const SINGLE_ATTEMPT_START_MS = 30_000 - LAST_TRY_MS;
 
-/** Options for a request that stays useful for `remainingMs`. It's retried for up to one TTL, within `maxRequests`. */
+/**
+ * Returns the retry options for a request that's no longer useful after `remainingMs`. The request is retried for up to
+ * one TTL, within the `maxRequests` limit.
+ */
 export function retryWindowFor({ ttlMs, budget }: Plan, remainingMs: number): RunOptions {
   if (remainingMs <= 0) return {};
   const patienceMs = Math.min(remainingMs, ttlMs);

@@ -83,8 +83,8 @@ export function createStartRequests(context: TaskContext, plan: Plan): StartRequ
         // The store may have started the attempt despite the error. Withdraw it, or it would count even though the
         // function never ran.
         withdraw(context, (options) => finish(WITHDRAWN, options));
-        // If the call was aborted, throw that reason. `close()` also ends the lease, and the resulting `lost` error
-        // would wrongly tell the caller that its function ran.
+        // If the call was aborted, throw the abort reason instead of `error`. When `close()` aborts a call, it also
+        // ends the lease, so `error` may be a `lost` error. That would wrongly tell the caller that its function ran.
         signal?.throwIfAborted();
         throw error;
       }
@@ -109,7 +109,7 @@ export function leaseOptions({ params, ttlMs, signal }: Plan, retryWindow: RunOp
 
 /**
  * Limits how often a call tries again after a `stale` reply. A new lease is stale only if the server's clock was set
- * back, and that causes at most two `stale` replies.
+ * back. Setting the clock back causes at most two `stale` replies.
  */
 export const MAX_STALE_LEASES = 3;
 

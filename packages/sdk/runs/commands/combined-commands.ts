@@ -19,7 +19,7 @@ export type FinishedWithRelease = ReleasedWith<FinishReply["state"]>;
 export interface CombinedCommands<Call, Start extends Call, Started, End> {
   acquireAndBegin(request: Start, ...acquire: AcquireArguments): Promise<AcquiredWith<Started>>;
   finishAndRelease(request: End, ...release: ReleaseArguments): Promise<FinishedWithRelease>;
-  /** Cancels the attempt that a call may have started without receiving a reply. */
+  /** Cancels any attempt that a call started. Used when the call got no reply to its start request. */
   withdrawStart(call: Call, options: RunOptions): Promise<unknown>;
 }
 

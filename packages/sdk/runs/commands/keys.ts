@@ -21,9 +21,10 @@ export function isTaskLock(name: string): boolean {
 }
 
 /**
- * Returns the channel for a `once` key's waiters, without the namespace. It's the channel that a latch with the lock's
- * name would use, which is safe because a latch and a lock can't share a name. Using a latch channel means the lock
- * service relays its messages and checks the caller's permission for that name.
+ * Returns the channel for a `once` key's waiters, without the namespace.
+ *
+ * This is the latch channel for the lock's name, so the lock service relays its messages and checks the caller's
+ * permission for that name. It can't clash with a real latch, because a latch and a lock can't share a name.
  */
 export function onceChannel(lockName: string): string {
   return latchChannel(lockName);

@@ -27,7 +27,7 @@ export interface BeginAsk {
   /** Maximum attempts for the task, or 0 for unlimited. */
   readonly attempts: number;
   readonly lockAtMostForMs: number;
-  /** Without a lease, this limits queuing: only the first new occurrence in the window can proceed. */
+  /** In a request without a lease, only the first new occurrence within this period may go on to queue for the lock. */
   readonly lockAtLeastForMs: number;
   readonly keepForMs: number;
   readonly scheduledAt: number | null;
@@ -38,8 +38,8 @@ export interface BeginAsk {
   readonly host: string | null;
   readonly metadata: Json | null;
   /**
-   * Rejects the task if it was started with a different fingerprint. An empty string skips the check. A `once` key
-   * clears its fingerprint on failure.
+   * The request is rejected if the task was started with a different fingerprint. An empty string skips the check. A
+   * `once` key's fingerprint is cleared on failure.
    */
   readonly fingerprint: string;
   /** Identifies this call. Used to recognize a retried or withdrawn start, and as a skipped call's history ID. */
@@ -91,11 +91,12 @@ export interface FinishAsk {
   readonly state: AttemptEnd;
   /** The result as JSON, or `null` if there's none. */
   readonly result: string | null;
-  /** JSON listing the result's values that plain JSON would change. Stored and returned verbatim. */
+  /** JSON that lists the values in `result` that plain JSON can't preserve. Stored and returned verbatim. */
   readonly resultTypes?: string;
   /**
-   * False if the result couldn't be stored, or may only be returned by readers that know all its `resultTypes`. For a
-   * failed job attempt, false marks a rejection, which appears in the history but doesn't count as an attempt.
+   * False if the result couldn't be stored, or if a reader must know all its `resultTypes` to return it.
+   *
+   * For a failed job attempt, false marks a rejection, which appears in the history but doesn't count as an attempt.
    */
   readonly remembered: boolean;
   readonly error: string | null;
@@ -135,9 +136,7 @@ export interface OnceDetails {
   readonly fence: number;
   /** See `FinishAsk`. */
   readonly resultTypes?: string;
-  /**
-   * Set if the result isn't retained, and is only shared with calls that waited for this attempt with this fingerprint.
-   */
+  /** Set if the result isn't kept. Only calls that waited for this attempt and match this fingerprint get it. */
   readonly shared?: { readonly attempt: number; readonly fingerprint: string };
   /** When the record expires. Set if details were requested. */
   readonly keptUntil?: number;
@@ -161,7 +160,7 @@ export interface RunRecord {
   readonly endedAt: number | null;
   readonly host: string | null;
   readonly metadata: Json | null;
-  /** The error. On a successful run, it's set if the lease ended first, meaning another run may have overlapped. */
+  /** The error. A successful run has one if its lease ended early, in which case another run may have overlapped. */
   readonly error: string | null;
 }
 
@@ -175,11 +174,13 @@ export interface JobHistory {
   /** How long after a scheduled time the run is considered missed, or `null` if unset. */
   readonly missedAfterMs?: number | null;
   readonly lastSucceededAt: number | null;
-  /** The latest scheduled time that succeeded, or `null` if unknown. Runs with an ID use their start time. */
+  /**
+   * The latest scheduled time of any successful run, or `null` if unknown. A run with an ID counts by its start time.
+   */
   readonly succeededUntil?: number | null;
-  /** When a run last failed. A crash is recorded when the next run begins, with the crashed run's start time. */
+  /** When a run last failed. For a crash, this is the crashed run's start time, recorded when the next run begins. */
   readonly lastFailedAt?: number | null;
-  /** The last failure's error. A crash preserves any error recorded since the last success. */
+  /** The last failure's error. A crash doesn't overwrite an error recorded since the last success. */
   readonly lastError?: string | null;
   /**
    * Newest first. The most recently started and most recently ended runs are appended if they aren't already included.
