@@ -98,7 +98,8 @@ function agreeOnFence(fences: readonly number[], majority: number): number {
 }
 
 /**
- * Returns the states that report the same holder, if those nodes plus the unresponsive ones form a majority.
+ * Returns a group of node states that report the same holder. The nodes in the group, plus any unresponsive nodes, must
+ * form a majority.
  *
  * @param replyCount - The number of nodes that responded.
  */

@@ -30,9 +30,10 @@ export function checkVersions([name]: readonly string[], numbers: number[]): num
 }
 
 /**
- * Returns the error to throw when too few nodes succeeded, normally `unavailable`. If enough nodes rejected the request
- * to rule out a majority, returns the first rejection instead. Likewise, if that many stores threw non-Holdfast errors,
- * returns the first of those.
+ * Returns the error to throw when too few nodes succeeded. That's normally `unavailable`, with two exceptions:
+ *
+ * - If so many nodes rejected the request that a majority is impossible, returns the first rejection.
+ * - If so many stores threw non-Holdfast errors that a majority is impossible, returns the first of those errors.
  */
 export function noMajority(
   { majority, nodes }: Quorum,

@@ -8,9 +8,8 @@ import type { Store } from "../store/store.ts";
 /** Quorum options. All clients must use the same values, except for `labels`, `clock`, and `waitUntil`. */
 export interface QuorumOptions {
   /**
-   * Maximum lease duration, including lock-delay. A longer `ttlMs` is rejected. A node that may have lost leases
-   * doesn't vote for this long. For extensions, the lock-delay isn't counted. Range: 10 to 86,400,000 ms.
-   * Default: 60,000.
+   * Maximum lease duration, including lock-delay except when extending. A longer `ttlMs` is rejected. A node that may
+   * have lost leases waits this long before voting. Range: 10 to 86,400,000 ms. Default: 60,000.
    */
   readonly maxTtlMs?: number;
   /**
@@ -19,8 +18,8 @@ export interface QuorumOptions {
    */
   readonly nodeTimeoutMs?: number;
   /**
-   * Maximum clock drift, as a fraction. A lease's reliable duration is its TTL reduced by this fraction. Above 0.1,
-   * each acquisition also requires an extension. Range: 0.01 to 0.5. Default: 0.01.
+   * Maximum clock drift, as a fraction. A lease's reliable duration is its TTL reduced by this fraction. With a value
+   * above 0.1, each acquisition also needs an extension. Range: 0.01 to 0.5. Default: 0.01.
    */
   readonly driftFactor?: number;
   /**
@@ -31,8 +30,8 @@ export interface QuorumOptions {
   readonly writeBack?: boolean;
   /**
    * Whether a node restart or replica failover can lose acknowledged writes. With `lossy` (the default), a restarted
-   * node doesn't vote for `maxTtlMs`. With `durable` (`appendfsync always` on a reliable disk), only a node that lost
-   * its data waits.
+   * node waits `maxTtlMs` before voting. With `durable` (`appendfsync always` on a reliable disk), only a node that
+   * lost its data waits.
    */
   readonly restarts?: "lossy" | "durable";
   /**
@@ -42,7 +41,7 @@ export interface QuorumOptions {
   readonly membership?: string;
   /** Node names for events and errors, in order. Default: `node-1`, `node-2`, and so on. */
   readonly labels?: readonly string[];
-  /** Keeps cleanup on slow nodes running after the response is sent, like a Worker's `ctx.waitUntil`. */
+  /** A function like a Worker's `ctx.waitUntil`. Lets cleanup on slow nodes run after the response is sent. */
   readonly waitUntil?: (work: Promise<unknown>) => void;
   /** Overrides the platform's clock and random source in tests. */
   readonly clock?: Clock;

@@ -8,7 +8,7 @@ import { createRound } from "./round.ts";
 export interface Question {
   /** How many numbers each node returns, one per lock. A node returns 0 to vote no for that lock. */
   readonly count: number;
-  /** How many times to retry a failed request once the result is known. */
+  /** The retry limit for a failed request. It only applies once the poll's result is known. */
   readonly retries: number;
   send(node: QuorumNode, options: RunOptions): Promise<number[]>;
 }

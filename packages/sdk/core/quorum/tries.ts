@@ -7,14 +7,14 @@ import type { Quorum, QuorumClient } from "./quorum.ts";
 import { proposeFence } from "./vote.ts";
 
 /**
- * After a node votes no, up to this many tries check with that node before contacting the others. The try after those
- * contacts all nodes concurrently, in case that node missed a release and would keep voting no.
+ * After a node votes no, later tries contact that node before the others, up to this many times. Then one try contacts
+ * all nodes concurrently, in case that node missed a release and would keep voting no.
  */
 const TRIES_WITH_FIRST = 3;
 const LONG_IN_ROUND_TRIPS = 5;
 /**
- * How many waiting attempts to remember, which is more than a process usually has. Beyond that, the oldest is
- * forgotten, and its next try contacts all nodes.
+ * How many waiting attempts to remember. A process usually has fewer than this. If it has more, the oldest attempt is
+ * forgotten, and that attempt's next try contacts all nodes.
  */
 const MAX_WAITING = 1000;
 

@@ -20,7 +20,7 @@ export interface AcksOptions {
    */
   readonly onTooFew?: "fail" | "warn";
   /**
-   * Waits until the write is on disk, in the append-only files of the primary and `replicas` replicas. Otherwise,
+   * Waits until the primary and the required replicas have the write on disk, in their append-only files. If false,
    * replicas only need it in memory. Requires Redis 7.2 or later, or Valkey. Default: false.
    */
   readonly fsync?: boolean;
@@ -92,10 +92,10 @@ async function checkSameConnection(send: SendCommand): Promise<void> {
 
 /** Handles replica acknowledgment for one script. */
 export interface Acknowledgement {
-  /** Returns the command to send right after the script on the same connection, given a timeout of `limitMs`. */
+  /** Takes the attempt's timeout and returns the command to send right after the script, on the same connection. */
   readonly command: NextCommand;
   /**
-   * Checks the reply to `command`. `required` indicates whether the script's reply depends on its writes.
+   * Checks the reply to `command`. Pass `required` if the script's reply is only valid once its writes are replicated.
    *
    * @throws HoldfastError `unavailable` if too few servers have the write, or `refused` or `unauthorized` if the server
    * rejected the command.

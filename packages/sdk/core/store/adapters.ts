@@ -2,8 +2,8 @@ import { type HoldfastError, invalid } from "../errors.ts";
 import type { Store } from "./store.ts";
 
 /**
- * Names the store adapter for a Redis client, or returns `undefined` for other values. Checks methods instead of
- * classes, which may come from another copy of the package.
+ * Returns the name of the store adapter for a Redis client, or `undefined` for other values. Detects the client by its
+ * methods instead of its class, because the class may come from another copy of the client's package.
  */
 function storeFor(client: unknown): string | undefined {
   const has = (name: string) => hasFunction(client, name);

@@ -136,8 +136,8 @@ function withHost<T>(outcome: TryOutcome<T>, host: string | undefined): TryOutco
 }
 
 /**
- * Raises a short attempt timeout to the standard one for this budget (`tryTimeoutMs`). The attempt needs the extra time
- * because it also waits for replicas.
+ * Makes each attempt's timeout at least `tryTimeoutMs(budgetMs)`, the standard timeout for the request's budget. The
+ * attempt needs the extra time because it also waits for replicas.
  */
 function withTimeForReplicas(options: RunOptions): RunOptions {
   const { budgetMs = 0, attemptMs: requestedMs = Number.POSITIVE_INFINITY } = options;

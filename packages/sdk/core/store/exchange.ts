@@ -13,7 +13,8 @@ export interface Answer {
 }
 
 /**
- * Sends a POST request and reads the full response within `limitMs`. Returns network failures and throws other errors.
+ * Sends a POST request and reads the full response within `limitMs`. A network failure is returned as a value. Any
+ * other error is thrown.
  */
 export async function exchange(
   clock: Clock,

@@ -22,8 +22,8 @@ export interface Sent {
 /**
  * Converts a network error from `fetch`, or a client that calls it, into a retryable failure.
  *
- * Other errors are rethrown unchanged: Next.js throws to mark a page as dynamic, runtimes throw where requests aren't
- * allowed, and code has bugs.
+ * Other errors are rethrown unchanged. Such an error may come from Next.js marking a page as dynamic, from a runtime
+ * that doesn't allow a request at that point, or from a bug.
  */
 export function fetchFailure(error: unknown, sent: Sent): TryFailure {
   const failure = networkFailure(error, sent);

@@ -80,7 +80,8 @@ export function readEventStream(
 }
 
 /**
- * Calls `onLines` for each chunk of the body with the lines it completes, if any.
+ * Reads the body and calls `onLines` once per chunk. Each call gets the lines that end in that chunk, which may be
+ * none.
  *
  * @param signal - The `fetch` signal. Aborting it also ends the body.
  */
@@ -91,8 +92,8 @@ export async function readLines(
   signal: AbortSignal,
 ): Promise<void> {
   const reader = body.getReader();
-  // Cancel the body explicitly. In Deno 2.9, an aborted connection can stay open and keep the process alive after a
-  // garbage collection.
+  // Cancel the body explicitly. Otherwise, if garbage collection has run, Deno 2.9 can leave an aborted connection
+  // open, which keeps the process alive.
   signal.addEventListener("abort", () => void reader.cancel().catch(() => {}), { once: true });
   const decoder = new TextDecoder();
   let rest = "";

@@ -144,7 +144,8 @@ function storeAt(
     host,
     opensConnections: true,
     listen: restListen(fetch, url, token),
-    // A custom `fetch` may route this URL to a different server, so don't share its traits.
+    // Stores with the same URL normally share traits. Don't share them with a custom `fetch`, which may route the URL
+    // to a different server.
     traits: ownFetch ? {} : traitsOf(url),
     scan: scanBy,
   };

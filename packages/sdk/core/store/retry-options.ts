@@ -73,7 +73,7 @@ export function waitsUntilMs(
   const spreadMs = spread?.overMs ?? 0;
   // A server reporting a failover will be back soon, so retry even if the call has no wait time.
   if (failure.retry === "busy") return Math.max(patienceMs ?? maxTryMs, spreadMs);
-  // `otherwise` holds the server's error reply. Apart from "busy", that's a script error rather than an outage, so
-  // waiting won't fix it.
+  // If `otherwise` is set, the server replied with an error. "busy" was handled above, so this is a script error rather
+  // than an outage, and waiting won't fix it.
   return failure.otherwise ? 0 : Math.max(patienceMs ?? 0, spreadMs);
 }
