@@ -11,10 +11,10 @@ export interface LeaseJSON {
   readonly owner: string;
   readonly attemptId: string;
   readonly fence: number;
-  /** For a multi-lock lease, all lock names, with their fencing tokens in `fences`. */
+  /** All lock names of a multi-lock lease. `fences` has their fencing tokens. */
   readonly names?: readonly string[];
   readonly fences?: readonly number[];
-  /** For a lock that allows multiple holders, its kind, with this lease's share in `weight`. */
+  /** Set if the lock allows multiple holders. `weight` is this lease's share. */
   readonly kind?: "readwrite" | "semaphore";
   readonly weight?: number;
   readonly metadata?: Json;
@@ -27,9 +27,9 @@ export interface LeaseJSON {
  * The right to hold a lock for a limited time. A newly returned lease lasts the full `ttlMs` in the store, minus
  * network time.
  *
- * A lease ends when you call `release()` or when it's lost. If it's lost, `signal` aborts with a `LockLostError` no
- * later than the lease expires, even if the store is unreachable. If a stale write would be harmful, send `fence` with
- * each write and have the resource reject lower tokens.
+ * A lease ends when you call `release()` or when it's lost. If it's lost, `signal` aborts with a `LockLostError` by the
+ * time the lease expires, even if the store is unreachable. If a stale write would be harmful, send `fence` with each
+ * write and have the resource reject lower tokens.
  */
 export interface Lease extends AsyncDisposable {
   /** The lock name, or the first one if there are multiple. */

@@ -21,8 +21,9 @@ const MIN_WORK_MS = 5000;
  * @throws the store's error. If the error may be transient, the release is retried in the background.
  */
 export async function release(manager: LeaseManager, lease: LeaseState): Promise<ReleaseOutcome> {
-  // When `close()` aborts the lease's signal, runs that use the signal add themselves to `followers`. An earlier abort
-  // listener may call `release` before they do, so wait one microtask before checking `followers`.
+  // When `close()` aborts the lease's signal, the `once` calls and jobs that use the signal add themselves to
+  // `followers`. An earlier abort listener may call `release` before they do, so wait one microtask before checking
+  // `followers`.
   if (lease.isGivenUp) await Promise.resolve();
   if (lease.followers.size > 0) {
     lease.leaveToClose();
@@ -46,9 +47,9 @@ export async function release(manager: LeaseManager, lease: LeaseState): Promise
 }
 
 /**
- * Releases a lease with a request that also writes. The work isn't complete until it's written, so the request is
- * retried until the lease expires. It's sent even if the lease is lost, letting the store decide. If it fails, the
- * lease is left as it was.
+ * Releases a lease with a request that also writes. The work isn't complete until that write is applied, so the request
+ * is retried until the lease expires. The request is sent even if the client considers the lease lost, because the
+ * store decides whether it's still held. If the request fails, the local lease state is unchanged.
  */
 export async function releaseWith(
   manager: LeaseManager,

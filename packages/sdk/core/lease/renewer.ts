@@ -11,14 +11,14 @@ const EARLY_FRACTION = 1 / 4;
 const RESEND_FRACTION = 1 / 4;
 const MIN_RESEND_MS = 500;
 /**
- * Timeout for a request sent while an earlier one is still in flight. It's short because Workers allow only six
- * connections.
+ * Timeout for a request sent while an earlier one is still in flight. It's short so that these requests don't use up
+ * the six connections that a Worker is allowed.
  */
 const RESENT_BUDGET_MS = 2000;
 
 /**
- * Delay before resending an unanswered renewal. Retries speed up to two per second as expiration nears, so a lease
- * survives any outage that ends at least a second plus one round trip before it expires.
+ * Delay before resending an unanswered renewal. The delay shrinks to half a second as expiration nears. A lease
+ * therefore survives an outage if at least a second plus one round trip is left on the lease when the outage ends.
  */
 function resendAfterMs(leftMs: number): number {
   return Math.max(leftMs * RESEND_FRACTION, MIN_RESEND_MS);
@@ -130,8 +130,8 @@ export class Renewer {
 
   #apply(renewal: Renewal, reply: TimedExtendReply, ttlMs: number): void {
     applyExtension(this.#context.emit, renewal.lease, reply);
-    // Schedule the next renewal only if this one succeeded. While a release is in flight, the lease stays open locally
-    // even if the store no longer has it, and renewing it again would be pointless.
+    // Schedule the next renewal only if this one succeeded. A lease that the store no longer has normally ends locally,
+    // but it stays open while a release is in flight. Renewing such a lease again would be pointless.
     if (reply.remainingMs > 0) renewal.renewed(ttlMs);
   }
 }

@@ -14,7 +14,7 @@ export interface Scheduler {
  * Sends a client's renewals or cleanups. Each cluster slot gets its own `Lane`, because slots may be on different
  * servers and an unresponsive server must not delay the others.
  *
- * A single-task request runs in that task's context. Everything else runs in `shared`.
+ * A request for a single task runs in that task's async context. Everything else runs in the `shared` context.
  */
 export function createScheduler(clock: Clock, shared: InContext, slotOf: SlotOf = () => 0): Scheduler {
   const lanes = new Map<string, Lane>();

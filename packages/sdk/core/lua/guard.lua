@@ -80,8 +80,10 @@ local record = decode(redis.call('GET', fence_key) or '0')
 if not record then return { 'kind' } end
 if record.fence > fence then return record.fence end
 
--- Save the token before the value so a lower token can't overwrite the value. Save the sequence number after
--- the value so that retrying an interrupted script still performs the write.
+-- The script can be interrupted, so the order of these writes matters:
+-- 1. Save the token first, so that a caller with a lower token can't overwrite the new value.
+-- 2. Write the value.
+-- 3. Save the sequence number last, so that a retry of an interrupted script still writes the value.
 if record.fence < fence then
   record = { fence = fence, writes = {} }
   save(record)

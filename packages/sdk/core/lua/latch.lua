@@ -84,6 +84,7 @@ if attempt == '' then
   return latch.left
 end
 local left = count_down(latch)
--- Publish on retries too, in case the first execution was interrupted before this point.
+-- Notify waiters that the latch is open. A retry publishes too, in case the first execution was interrupted
+-- before this point.
 if left == 0 then redis.pcall('PUBLISH', channel, 'ask') end
 return left

@@ -29,8 +29,9 @@ function AcquireAll.run(count, entry)
     local lock, rejection = Lock.read_as(Lock.keys(i), 'mutex', 1)
     if not lock then return rejection end
     Handover.catch_up(lock)
-    -- catch_up may have served other waiters, so commit now in case this request is rejected. Don't commit
-    -- an unused name, because that would make it a mutex without anyone acquiring it.
+    -- catch_up may have served other waiters. Commit those changes now, because this request may still be
+    -- rejected and return early. Don't commit an unused name, because it would become a mutex without anyone
+    -- acquiring it.
     if not lock.was_unused then Commit.run(lock) end
     local obstacle = find_obstacle(lock, waiter)
     if obstacle then return obstacle end

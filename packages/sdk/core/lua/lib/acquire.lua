@@ -41,8 +41,9 @@ local function busy(lock, status, position)
   return { status, Holders.free_in(lock), Holders.last_granted_ago(lock.record), position, Clock.now() }
 end
 
--- The attempt already holds the lock, either through a reservation or because this request is a retry.
--- "granted" always means the full TTL from now.
+-- Confirms the lease of an attempt that already holds the lock, either through a reservation or because this
+-- request is a retry. It also extends the lease, because a "granted" reply always promises the full TTL from
+-- now.
 local function confirm(lock, request, holder)
   local waiter = request.waiter
   -- A script removes only a limited number of expired leases (limits.lua), so this holder may have expired
@@ -50,8 +51,9 @@ local function confirm(lock, request, holder)
   if holder.expires_at <= Clock.now() then return { 'ended' } end
   -- The lease has less weight than requested: ../convert.lua downgraded it, or the attempt ID was reused.
   if waiter.weight > holder.weight then return { 'ended' } end
-  -- A holder can still be queued in two cases: it jumped the queue and that script was interrupted before
-  -- deleting its entry, or a second process is using the same attempt ID.
+  -- A holder can still have a queue entry in two cases:
+  -- - It jumped the queue, and that script was interrupted before deleting the entry.
+  -- - A second process is using the same attempt ID.
   local may_be_queued = request.barges or holder.owner ~= waiter.owner
   if may_be_queued and lock.record.first then Queue.leave(lock, waiter) end
   Holders.extend(lock, holder, waiter.ttl_ms)

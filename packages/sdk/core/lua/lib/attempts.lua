@@ -27,7 +27,8 @@ end
 local function record_cancellation(record)
   -- If all earlier cancellations have expired, so has the legacy clients' cancellation set.
   if not has_cancellations(record) then record.has_cancelled_set = false end
-  -- Round up to a whole second. Any other value means that the legacy set is in use (legacy.lua).
+  -- Round up to a whole second, because a time that isn't a whole second signals that the legacy set is in
+  -- use (legacy.lua).
   record.cancelled_until = math.ceil((Clock.now() + CANCELLED_MS) / 1000) * 1000
   return record.cancelled_until - Clock.now()
 end
@@ -56,8 +57,8 @@ local function had_lease(record, attempt)
   return Recent.has(record.released, attempt) or Recent.has(record.broken, attempt)
 end
 
--- Whether the attempt had a lease or was canceled. Only call this for the attempt that sent the request,
--- whose cancellation key is in KEYS.
+-- Whether the attempt had a lease or was canceled. Only call this for the attempt that sent the current
+-- request, because only that attempt's cancellation key is in KEYS.
 function Attempts.has_ended(lock, attempt)
   return had_lease(lock.record, attempt) or Attempts.is_cancelled(lock, attempt)
 end

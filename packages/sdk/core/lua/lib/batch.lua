@@ -1,9 +1,9 @@
 -- Runs the caller's own commands: a transaction's reads or writes.
 --
 -- In ARGV, each command is a shape followed by its words. The shape has one letter per word: "a" for an
--- argument, "k" for a key. A key's word is an empty placeholder for the next entry in KEYS, where clusters,
--- key locking, and client key prefixes expect it. For example, HGET cart:1 total becomes "aka", "HGET", "",
--- "total", with cart:1 in KEYS.
+-- argument, "k" for a key. Keys are passed in KEYS, because clusters, key locking, and client key prefixes
+-- expect them there. In ARGV, an empty string stands in for each key and refers to the next entry in KEYS.
+-- For example, HGET cart:1 total becomes "aka", "HGET", "", "total", with cart:1 in KEYS.
 local Text = require('locks.text')
 
 local Batch = {}
