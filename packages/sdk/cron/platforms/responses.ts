@@ -77,8 +77,8 @@ function asJson(result: unknown): object {
 }
 
 /**
- * Returns the outcome if the occurrence succeeded, and throws otherwise. Use it on platforms that call a function,
- * which treat a normal return as success and never redeliver the run. AWS Lambda and `Deno.cron` retry a function that
+ * Returns the outcome if the occurrence succeeded, and throws otherwise. Use it on platforms that call a function. They
+ * treat a normal return as success and never redeliver the run. AWS Lambda and `Deno.cron` retry a function that
  * throws.
  *
  * @throws HoldfastError `timeout` if the run was skipped and hasn't succeeded.

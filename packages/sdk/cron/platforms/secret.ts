@@ -19,7 +19,8 @@ async function hasBearerToken(headers: Headers, secret: string | undefined): Pro
   const received = /^bearer +(.+)$/i.exec(headers.get("authorization") ?? "")?.[1];
   // If the variable isn't set, reject everyone instead of accepting an empty secret.
   if (!secret || received === undefined) return false;
-  // Digests have equal length, and the position of a difference reveals nothing about the secret.
+  // Compare digests instead of the values. Digests have equal length, and the position where they differ reveals
+  // nothing about the secret.
   const [expectedDigest, receivedDigest] = await Promise.all([sha256(secret), sha256(received)]);
   return sameDigest(expectedDigest, receivedDigest);
 }

@@ -3,8 +3,8 @@ import { sleep } from "../../core/clock.ts";
 import { type Clock, HoldfastError } from "../../core/index.ts";
 
 /**
- * Time reserved to stop the function and record the result. It shrinks with a short limit, where the work needs nearly
- * all the time.
+ * Time reserved to stop the function and record the result. A short time limit gets a smaller margin, because the work
+ * then needs nearly all the time.
  */
 const stopMarginMs = (limitMs: number) => Math.min(5000, limitMs / 60);
 
@@ -19,20 +19,20 @@ export interface TimeLimit {
 export type Stage = "connecting" | "waiting" | "running";
 
 /**
- * Returns how long a delivery waits for another run to finish. Normally that's half the time limit, because after a
- * longer wait, an equally long run wouldn't finish in time.
+ * Returns how long a delivery waits for another run to finish. Normally that's half the time limit. After a longer
+ * wait, this run wouldn't finish in time if it took as long as the other one.
  *
- * A delivery that gives up is lost, so with a limit below `defaultLimitMs`, it still waits up to half of
- * `defaultLimitMs`. The wait always ends a little before `abortBeforeLimit` aborts, so a run doesn't start just as it's
- * being aborted.
+ * If the limit is below `defaultLimitMs`, the delivery still waits up to half of `defaultLimitMs`, because a delivery
+ * that gives up is lost. The wait always ends a little before `abortBeforeLimit` aborts, so a run doesn't start just as
+ * it's being aborted.
  */
 export function waitWithin({ ms }: TimeLimit, defaultLimitMs: number): number {
   return Math.floor(Math.min(Math.max(ms, defaultLimitMs) / 2, ms - 2 * stopMarginMs(ms)));
 }
 
 /**
- * Returns a signal that aborts when `callerSignal` does, or shortly before the platform's time limit. The lease can't enforce
- * that limit, because its timer starts after the wait for the lock, while the platform's starts before.
+ * Returns a signal that aborts when `callerSignal` does, or shortly before the platform's time limit. The lease can't
+ * enforce that limit: the platform's timer includes the wait for the lock, but the lease's timer doesn't.
  */
 export function abortBeforeLimit(
   clock: Clock,

@@ -3,7 +3,7 @@ import { HOUR_MS, MINUTE_MS } from "../../runs/check.ts";
 import type { Schedule } from "./schedule.ts";
 import { createTimes, type Times } from "./times.ts";
 
-/** A longer delay means the run was started manually, retried, or fired in another time zone. */
+/** A run that starts later than this was started manually, retried, or fired in another time zone. */
 export const MAX_TYPICAL_DELAY_MS = HOUR_MS;
 
 /** The default `skewMs` for intervals of an hour or more. */
@@ -32,8 +32,9 @@ export function deriveTime(times: Times, nowMs: number, skewMs?: number): number
 }
 
 /**
- * Uses the shorter of the intervals before and after `time`. With `* 9 * * *`, the long gap before 9:00 would otherwise
- * let the 9:00 run claim a delivery from a minute earlier.
+ * Computes the default `skewMs` from the interval before `time` or the one after it, whichever is shorter. Otherwise,
+ * with `* 9 * * *`, the long gap before 9:00 would allow so much skew that a delivery at 8:59 would count as the 9:00
+ * run.
  */
 function defaultSkewMs(times: Times, time: number, intervalBeforeMs: number): number {
   const intervalAfterMs = (times.after(time) ?? Number.POSITIVE_INFINITY) - time;

@@ -105,9 +105,9 @@ function nameFields({ forms, count }: Dialect, fields: readonly string[]): reado
 }
 
 /**
- * Detects the dialect when it's unambiguous. cron(8) has no `?`. With six fields, the position of `?` distinguishes AWS
- * (minutes first) from Quartz (seconds first), because only the two day fields allow it. Seven fields mean Quartz if
- * they include `?` or have no numeric weekdays. The latter is how Quartz expressions are stored.
+ * Detects the dialect when it's unambiguous. cron(8) has no `?`. AWS and Quartz allow it only in the two day fields, so
+ * with six fields, its position distinguishes AWS (minutes first) from Quartz (seconds first). Seven fields mean Quartz
+ * if they include `?`, or if they have no numeric weekdays, as in the stored form of a Quartz expression.
  */
 function detectDialect(fields: readonly string[]): ScheduleDialect {
   const places = fields.flatMap((field, i) => (field === "?" ? [i] : []));
@@ -136,7 +136,10 @@ export function ambiguousDays(days: string): Error {
   );
 }
 
-/** Returns the dialect of the runtime's built-in scheduler, if any. Other schedulers may also call this code. */
+/**
+ * Returns the dialect of the runtime's built-in scheduler, if it has one. That scheduler isn't necessarily the one that
+ * fired the job.
+ */
 export function runtimeDialect(): ScheduleDialect | undefined {
   const { navigator, Deno } = globalThis as {
     readonly navigator?: { readonly userAgent?: string };

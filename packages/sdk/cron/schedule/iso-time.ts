@@ -12,8 +12,8 @@ const TIME =
 const NAMED =
   /^[a-z]{3},? (\d{1,2} [a-z]{3}|[a-z]{3} \d{1,2}) (\d{4} \d\d:\d\d(:\d\d)? (GMT|UTC|Z|GMT[+-]\d{4}|[+-]\d{4})( \(.*\))?|\d\d:\d\d:\d\d (GMT|UTC) \d{4})$/i;
 /**
- * A string with only a date, a time, and an optional zone, such as `date` output, is meant as a time. One with an extra
- * suffix, such as `2026-11-21T02:00:00Z/eu`, is an ID.
+ * Matches strings that are meant as a time: only a date, a time, and an optional zone, like the output of the `date`
+ * command. A string with an extra suffix, such as `2026-11-21T02:00:00Z/eu`, is an ID instead.
  */
 const TIMELIKE =
   /^([a-z]{2,9},? )?(\d{4}-[w\d]\d{0,2}(-\d{1,2})?|\d{1,2} [a-z]{3,9} \d{4}|[a-z]{3,9} \d{1,2}(,? \d{4})?),?[t ] ?\d{1,2}:\d\d(:\d\d([.,]\d+)?)?( ?[ap]\.?m\.?)?( ?([a-z]{1,5}|[+-]\d{1,2}(:?\d\d)?( [a-z]{1,5})?))?( \d{4})?[;,.]?$/i;

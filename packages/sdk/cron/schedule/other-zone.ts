@@ -16,8 +16,9 @@ const ZONE_STEP_MS = 15 * MINUTE_MS;
 const MAX_NEARBY_TIMES = 2 * 24 * 60;
 
 /**
- * Returns a separate occurrence for a delivery that may have been fired in another time zone, and would be skipped as a
- * duplicate of `latest`. The occurrence has no scheduled time, because the schedule isn't due then in the default zone.
+ * Returns a separate occurrence for a delivery that may have been fired in another time zone. Without one, the delivery
+ * would be skipped as a duplicate of `latest`. The occurrence has no scheduled time, because in the default zone, the
+ * job isn't due at that time.
  */
 export function occurrenceInOtherZone(
   schedule: Schedule,
@@ -31,16 +32,16 @@ export function occurrenceInOtherZone(
 }
 
 /**
- * Whether a scheduler in some time zone would fire at `firing`, with its previous delivery already attributed to
- * `latest`.
+ * Whether there's a time zone in which the schedule would fire at `firing`, and in which the delivery before that one
+ * would already have been attributed to `latest`.
  */
 function mayFollowOtherFiring(schedule: Schedule, firing: number, latest: number): boolean {
   const nearby = timesBetween(schedule, firing - DAY_MS, firing + DAY_MS, MAX_NEARBY_TIMES);
   return nearby.some((time, i) => {
     const previous = nearby[i - 1];
     const offsetMs = firing - time;
-    // When the other zone's clocks go forward, an on-time delivery arrives an hour early and collides with the previous
-    // one.
+    // A delivery that's exactly an hour early also counts. When the other zone's clocks go forward, an on-time delivery
+    // appears an hour early and collides with the previous delivery.
     if (offsetMs === -HOUR_MS) return true;
     return previous !== undefined && offsetMs % ZONE_STEP_MS === 0 && previous + offsetMs >= latest;
   });

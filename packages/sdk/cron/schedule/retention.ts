@@ -22,7 +22,8 @@ export function defaultKeepMs(schedule: Schedule | undefined, scheduledAt: numbe
 export function listedForMs(run: Pick<BeginAsk, "schedule" | "timeZone" | "scheduledAt">): number {
   const schedule = parseStored(run);
   if (!schedule) return MIN_OCCURRENCE_KEEP_MS;
-  // A run with an ID has no scheduled time to measure from, so use the schedule's first interval. Any would do.
+  // A run identified by an ID has no scheduled time to measure from, so use the schedule's first interval. It doesn't
+  // matter which interval is used.
   const from = run.scheduledAt ?? schedule.after(0) ?? 0;
   const untilNextMs = (schedule.after(from) ?? from) - from;
   return untilNextMs + LISTED_AS_MISSED_MS;

@@ -115,8 +115,8 @@ function asFixedTimes(text: string, all: boolean): string {
 const STEPS = /(\d+)-(\d+)\/(\d+)/g;
 
 /**
- * Expands `0-59/15` to `0,15,30,45`. During clock changes, cron(8) treats both as fixed times, but croner treats steps
- * as intervals.
+ * Expands `0-59/15` to `0,15,30,45`. During clock changes, cron(8) treats both forms as fixed times. Croner does so
+ * only for the list, and treats the step form as an interval.
  */
 function listSteps(field: string): string {
   return field.replace(STEPS, (steps, from: string, to: string, by: string) => {

@@ -21,8 +21,8 @@ export function allowedDelayMs(history: JobHistory, schedule = parseStored(histo
   if (missedAfterMs) return missedAfterMs;
   const latest = runs.find(hasStarted);
   const recent = runs.filter((run, i) => hasStarted(run) && (i < RECENT_RUNS || run === latest));
-  // Measure the delay of runs with an ID only if no recent run has a scheduled time. Otherwise, they were started
-  // manually and don't reflect the scheduler's delay.
+  // Runs identified by an ID count toward the delay only if no recent run has a scheduled time. If one does, the runs
+  // with an ID were started manually, so they say nothing about the scheduler's delay.
   const ofIds = recent.every(({ scheduledAt }) => scheduledAt === null) ? parseStored(history) : undefined;
   const allowedMs = recent.map((run) => {
     const at = run.scheduledAt ?? ofIds?.atOrBefore(runTime(run)) ?? run.startedAt;
@@ -44,7 +44,10 @@ function allowanceMs(at: number, delayMs: number, schedule: Schedule | undefined
   return delayMs < intervalMs ? Math.min(2 * delayMs, intervalMs) : 0;
 }
 
-/** A run is attributed to the latest scheduled time at or before this value. Runs with an ID use their start time. */
+/**
+ * Returns the time used to place a run on the schedule: the run belongs to the latest scheduled time at or before it.
+ * For a run identified by an ID, it's based on when the run started.
+ */
 export function runTime({ scheduledAt, startedAt }: Pick<RunRecord, "scheduledAt" | "startedAt">): number {
   return scheduledAt ?? startedAt + SKEW_MS;
 }

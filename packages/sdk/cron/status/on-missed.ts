@@ -17,10 +17,10 @@ import {
 
 // Builds the `onMissed` report. Each run picks up where the previous run's report ended.
 //
-// The previous run may have made no report: the store can record a start whose reply never reaches the client. So this
-// checks the history, where such a start has no entry if it was withdrawn, and looks like a crash if it wasn't. In both
-// cases, the report goes further back. After a real crash, a time may therefore be reported twice, which is better than
-// never.
+// The previous run may have made no report, because the store can record a start whose reply never reaches the client.
+// The history reveals this case. If that start was withdrawn, it has no entry. Otherwise, it looks like a crash. Either
+// way, the new report starts further back. So after a real crash, a time may be reported twice, which is better than
+// not reporting it.
 
 /** A Worker keeps running for 30 seconds after responding, and `onMissed` needs part of that time. */
 const RETRY_WINDOW_MS = 20_000;
@@ -37,7 +37,8 @@ export async function missedBetween(
   const times = timesBetween(schedule, previousAt - 1, currentAt - 1, MAX_REPORTED + 1);
   const patience = createRetryWindow();
   const records = await readRecords(context, job, times, patience);
-  // Usually there's only the previous time and it succeeded, so the history isn't needed.
+  // Usually `times` holds only the previous run's time, and that run succeeded. Then there's no need to read the
+  // history.
   if (withoutSuccess(records, new Map()).length === 0) return [];
 
   const history = await readWholeHistory(context, job, patience);
@@ -46,7 +47,7 @@ export async function missedBetween(
   const earlier = runs.filter(hasStarted).filter(({ scheduledAt, startedAt }) => {
     if (scheduledAt === null || scheduledAt >= previousAt) return scheduledAt === previousAt;
     const hadThisSchedule = Math.max(scheduledAt, startedAt) >= (scheduledSince ?? 0);
-    // Ignore runs that started after the run for `previousAt`. A run that starts out of order makes no report.
+    // Ignore runs that started after the run for `previousAt`. They started out of order, so they made no report.
     return hadThisSchedule && startedAt <= (previous?.startedAt ?? previousAt);
   });
   // If the previous time has no record left, it's too old to judge and isn't reported.
@@ -68,7 +69,7 @@ export async function missedBeforeId(
   const started = runs.filter(hasStarted);
   const index = started.findIndex((run) => run.occurrence === occurrence && run.attempt === attempt);
   const [current, previous] = [started[index], started[index + 1]];
-  // If the previous run had a scheduled time, this one is manual. The next scheduled run reports the gap.
+  // If the previous run had a scheduled time, this run is manual, so leave the report to the next scheduled run.
   if (!current || (previous && previous.scheduledAt !== null)) return [];
   const since = scheduledSince ?? 0;
   const earlier = started.slice(index + 1).filter((run) => run.scheduledAt === null && runTime(run) >= since);
@@ -110,8 +111,8 @@ async function missedIn(
 }
 
 /**
- * Returns the retry options for a report's requests. They must survive an outage, because the next run assumes that
- * this report was made.
+ * Returns the retry options for a report's requests. The retries must outlast an outage, because the next run assumes
+ * that this report was made.
  */
 function createRetryWindow(): RunOptions {
   let failedTries = 0;
@@ -122,7 +123,10 @@ function createRetryWindow(): RunOptions {
   };
 }
 
-/** A report starts at the latest earlier run that didn't crash, falling back to the oldest known start. */
+/**
+ * Returns the time where the report starts: the time of the most recent run in `earlier` that didn't crash. If there's
+ * no such run, returns the time of the oldest known start.
+ */
 function reportFrom(
   history: JobHistory,
   schedule: Schedule,
@@ -148,7 +152,7 @@ function firstTime({ runs, now, scheduledSince }: JobHistory, schedule: Schedule
   return schedule.atOrBefore(runTime({ scheduledAt: null, startedAt: scheduledSince }));
 }
 
-/** Unlike a crashed run, one abandoned by its own client has an error. */
+/** An `abandoned` run crashed if it has no error. A client that abandons its own run records an error. */
 function hasCrashed({ state, error }: RunRecord): boolean {
   return state === "abandoned" && !error;
 }

@@ -156,9 +156,9 @@ function findResult(returned: unknown, incoming: Incoming): unknown {
 }
 
 /**
- * Fails the run on any non-2xx response, including a returned or thrown 404 or redirect, which counts as finished work
- * outside `withQStash`. QStash retries those responses. If one were recorded as a success, the retry would get a 200
- * and the message would never reach the dead-letter queue.
+ * Fails the run on any non-2xx response, because QStash retries those responses. That includes a 404 or a redirect,
+ * whether returned or thrown, even though those count as finished work outside `withQStash`. If one were recorded as a
+ * success, QStash's retry would get a 200 and the message would never reach the dead-letter queue.
  */
 async function requireSuccess(call: Promise<unknown>): Promise<unknown> {
   const result = await call.catch((error: unknown) => {

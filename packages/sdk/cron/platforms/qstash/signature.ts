@@ -2,7 +2,10 @@ import { base64url, type JWTPayload, jwtVerify } from "jose";
 import { hash } from "../../../core/digest.ts";
 import type { Incoming } from "./incoming.ts";
 
-/** `nbf` is the time of sending, so without a tolerance a slightly slow clock would reject every message. */
+/**
+ * The signature's `nbf` (not before) claim is the time when QStash sent the message. Without this tolerance, a machine
+ * with a slightly slow clock would reject every message.
+ */
 const CLOCK_TOLERANCE_S = 5;
 
 /** Returns an environment variable, or "" if it isn't set. */

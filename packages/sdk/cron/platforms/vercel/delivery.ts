@@ -43,7 +43,8 @@ export function createDelivery<Args extends unknown[]>(
   options: CronHandlerOptions,
 ): Deliver<Args> {
   const platform = { maker, limitMs: DEFAULT_LIMIT_MS, run: { lockAtMostForMs: LOCK_AT_MOST_FOR_MS } };
-  // A name function is resolved per request, so a placeholder is enough to validate the options.
+  // If `name` is a function, the job name isn't known until a request arrives, so validate the options with a
+  // placeholder name.
   const handle = createHandler(platform, typeof name === "function" ? "any" : name, fn, options);
   // Fall back to the process environment, because `env` may lack Vercel's own variables. Without them, a preview would
   // be mistaken for production.
@@ -78,8 +79,8 @@ export function createDelivery<Args extends unknown[]>(
 
   return (exchange, args, work) => {
     const answer = deliver(exchange, args, work);
-    // Keep the process alive until the outcome is recorded. A handler that writes its own response ends it before then,
-    // and Vercel may freeze the process once the response has ended.
+    // Keep the process alive until the outcome is recorded. If the handler writes its own response, that response ends
+    // before the outcome is recorded, and Vercel may then freeze the process.
     if (exchange.status() !== undefined) createBackground(maker, undefined)(answer, { endsWithCall: true });
     return answer;
   };

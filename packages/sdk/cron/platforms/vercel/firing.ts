@@ -44,8 +44,8 @@ function nameTrigger({ url, headers }: WebRequest, secrets: readonly string[]): 
 }
 
 /**
- * Removes the secret from the query, where many routes also accept it. The secret must not become part of the trigger's
- * name, because it identifies the caller and must not be logged.
+ * Removes the secret from the query string, where many routes also accept it. The query becomes part of the trigger's
+ * name, and the secret doesn't belong there: it identifies the caller and must not be logged.
  */
 function withoutSecret(search: string, secrets: readonly string[]): string {
   const endings = secrets

@@ -29,8 +29,8 @@ export function toWebRequest({ url = "/", originalUrl = url, headers }: NodeRequ
 }
 
 /**
- * Resolves when the handler ends the response, and rejects if it destroys it. Client disconnects are ignored because
- * the handler keeps running. Must be called before the handler.
+ * Resolves when the handler ends the response, and rejects if the handler destroys the response. Client disconnects are
+ * ignored because the handler keeps running. Call this before calling the handler.
  */
 export function nodeEnded(res: NodeResponse): Promise<void> {
   const { end, destroy } = res;
@@ -48,7 +48,8 @@ export function nodeEnded(res: NodeResponse): Promise<void> {
       reject(error ?? new Error("the handler destroyed its response."));
       return destroy.call(res, error);
     };
-    // Stop waiting if a stream or file is piped into a closed connection, because it will never end the response.
+    // Stop waiting if a stream or file is piped into a closed connection, because that stream will never end the
+    // response.
     void Promise.all([piped, nodeClosed(res)]).then(() => resolve());
   });
 }

@@ -20,14 +20,16 @@ type Known = Pick<
 
 /** Vercel Schedules start up to 15 minutes late. */
 const SCHEDULES_DELAY_MS = 16 * MINUTE_MS;
-/** On the free plan, which allows one run a day, older cron jobs start at any time within the scheduled hour. */
+/**
+ * Vercel's older cron jobs start at any time within the scheduled hour on the free plan, which allows one run a day.
+ */
 const DAILY_DELAY_MS = HOUR_MS + MINUTE_MS;
 const AT_MOST_DAILY = /^(\d+) +\d+ /;
 
 /**
  * Identifies a Vercel schedule's run by its name and scheduled time, excluding the start delay. The execution ID
- * appears in the history. Older cron jobs send only the expression that fired, so also pass `job`. Manual requests send
- * neither, so also pass `schedule` or `occurrence` for them. Schedules that fire together need separate jobs, or
+ * appears in the history. For older cron jobs, which send only the expression that fired, also pass `job`. Manual
+ * requests lack even that, so also pass `schedule` or `occurrence`. Schedules that fire together need separate jobs, or
  * `vercelCron`.
  *
  * The job name includes the schedule's namespace, as in `tenant-a/digest`. Keep the namespace, or only one tenant's job
@@ -90,9 +92,9 @@ function fromCronJob(firedBy: string): Known {
   // A daily job may start at any time in its scheduled hour, so `skewMs` allows a start before the scheduled minute.
   if (minute !== undefined)
     return { ...known, missedAfterMs: DAILY_DELAY_MS, skewMs: (Number(minute) + 1) * MINUTE_MS };
-  // More frequent jobs start at any second of their scheduled minute. If two consecutive minutes may be due, allow no
-  // clock skew. A start near the end of a minute is more likely that minute's run than the next minute's run seen on a
-  // slow clock.
+  // More frequent jobs start at any second of their scheduled minute. If the job may be due in two consecutive minutes,
+  // set `skewMs` to 0. A start near the end of a minute probably belongs to that minute. It's less likely to be the
+  // next minute's run, arriving at a machine whose clock is slow.
   return { ...known, missedAfterMs: 2 * MINUTE_MS, ...(hasAdjacentMinutes(firedBy) && { skewMs: 0 }) };
 }
 

@@ -5,10 +5,13 @@ const NO_ERRORS: readonly unknown[] = ["route", "router"];
 
 type Next = (...passed: unknown[]) => unknown;
 
-/** One call of a route, whose handler may pass an error to `next`. */
+/** A single call to a route. The route's handler may pass an error to `next`. */
 interface Watched<Args> {
   readonly args: Args;
-  /** Treated as responded once `next` receives an error, because the app's error handler then owns the response. */
+  /**
+   * Its `hasAnswered` also returns true once `next` receives an error, because the app's error handler then sends the
+   * response.
+   */
   readonly exchange: Exchange;
   /** Resolves when the handler passes an error to `next`. */
   readonly passedOn: Promise<void>;
