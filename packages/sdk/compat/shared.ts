@@ -24,10 +24,10 @@ export interface UpstashRedisClient {
 export type LockSource<Locks extends Mutexes = Mutexes> = Locks | Store | RestEndpoint | UpstashRedisClient;
 
 /**
- * Resolves a replacement class's client argument to locks, calling `create` to build them from a store.
+ * Converts the client argument of a compatibility class to locks, calling `create` to build them from a store.
  *
- * Only an `@upstash/redis` client's URL and token are used, because `holdfast` has no dependencies. To use the client's
- * middleware too, pass `upstashStore(redis)`.
+ * From an `@upstash/redis` client, this takes only the URL and token, because `holdfast` has no dependencies. To use
+ * the client's middleware too, pass `upstashStore(redis)`.
  *
  * @throws HoldfastError `invalid-argument` for an unsupported source.
  */
@@ -84,8 +84,8 @@ export async function tryThenWait(
   try {
     return await acquire(waitMs);
   } catch (error) {
-    // `unavailable` may only mean that the wait ended during the last request. If the wait is over, throw the first
-    // try's error, which says that the lock is busy.
+    // If `waitMs` runs out during a request, the error can be `unavailable` even though the store is up. So once the
+    // wait is over, throw the first try's error instead, which says that the lock is busy.
     const cutShort = hasCode(error, "unavailable") && systemClock.now() - started >= waitMs;
     throw cutShort ? busy : error;
   }

@@ -105,8 +105,8 @@ export function guardSignal(signal: AbortSignal, check: () => void): AbortSignal
   };
   for (const name of ["aborted", "reason"] as const) {
     const own = Object.getOwnPropertyDescriptor(signal, name);
-    // Before compatibility date 2022-01-31, a Worker's signal holds its state in plain properties, which can't be
-    // wrapped. Skipping them is safe: a deployed Worker's clock doesn't advance during a computation, so `check`
+    // With a compatibility date before 2022-01-31, a Worker's signal keeps its state in plain properties, which can't
+    // be wrapped. It's safe to skip them. A deployed Worker's clock doesn't advance during a computation, so `check`
     // wouldn't see an expiration anyway.
     if (own && !own.get) continue;
     // Use `Reflect.get`, because older workerd versions throw if the prototype's descriptor is read.

@@ -64,7 +64,8 @@ function lambdaWarning(apiName: string): string {
 }
 
 /**
- * Says where to pass `waitUntil`. The compatibility classes have no such option, so it goes to `createLocks` instead.
+ * Returns advice on where to pass `waitUntil`. The compatibility classes have no such option, so their users must pass
+ * it to `createLocks` instead.
  */
 function waitUntilAdvice(apiName: string, otherOptions: string): string {
   const isClass = /^[A-Z]/.test(apiName);

@@ -99,7 +99,7 @@ export class Lock {
   /**
    * Waits in the queue and acquires the lock.
    *
-   * @returns false if the lock stayed held. If this instance was the holder, it drops that lease, which then expires.
+   * @returns false if the lock stayed held. This instance then forgets any lease it holds, leaving it to expire.
    * @throws HoldfastError `unavailable` if the database doesn't respond, so `false` always means the lock was held.
    */
   async acquire(config: LockAcquireConfig = {}): Promise<boolean> {

@@ -32,8 +32,9 @@ export interface RelayOptions {
 }
 
 /**
- * Forwards a body but holds back its end, so that a lock can be released first. Canceling `body` doesn't cancel the
- * source: the work behind a canceled stream may keep running, and nothing would tell us when it ends.
+ * Forwards a body but delays the end of the stream, so that a lock can be released first. Canceling `body` doesn't
+ * cancel the source. If it did, the code that produces the source might keep running, and we couldn't tell when it had
+ * finished.
  */
 export class BodyRelay {
   readonly body: ReadableStream<Uint8Array<ArrayBuffer>>;

@@ -5,10 +5,10 @@ import { isWorkerd } from "../request-scope.ts";
 
 type Shutdown = (until: AbortSignal | undefined) => Promise<void>;
 
-/** Creates a client's public `close`, which rejects without closing anything if `until` isn't a signal. */
+/** Creates a client's public `close`. If `until` isn't a signal, `close` rejects and the client stays open. */
 export function publicClose(shutdown: Shutdown): (options?: unknown) => Promise<void> {
-  // `close` may be passed directly as an event listener or test hook, so it accepts any argument. The default value and
-  // `bind` hide the parameter from test runners, which would mistake it for `done` or fixtures.
+  // `close` may be passed directly as an event listener or test hook, so it accepts any argument. Test runners would
+  // mistake a visible parameter for a `done` callback or for fixtures, so the default value and `bind` hide it.
   const close = async (options: unknown = {}) => shutdown(checkSignal(Object(options).until, "until"));
   return close.bind(undefined);
 }

@@ -28,8 +28,8 @@ export interface ClientOptions {
   /** Receives events about this client's locks. */
   readonly onEvent?: EventListener;
   /**
-   * Keeps `request` calls, renewal, and cleanup after failed calls running after the response is sent, like a Worker's
-   * `waitUntil`. Defaults to the platform's implementation on Vercel, Netlify, and Supabase.
+   * Like a Worker's `waitUntil`: lets `request` calls, renewals, and cleanup of failed calls continue after the
+   * response is sent. Defaults to the platform's implementation on Vercel, Netlify, and Supabase.
    */
   readonly waitUntil?: (work: Promise<unknown>) => void;
   /** Replaces the platform's clock and random number source in tests. */

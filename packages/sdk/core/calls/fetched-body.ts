@@ -18,7 +18,10 @@ export interface ResponseParts {
 /** These describe the compressed body as the origin sent it. */
 export const ENCODING_HEADERS = ["content-encoding", "content-length", "transfer-encoding"];
 
-/** The encodings that some runtime decodes, and how their data starts. Brotli has no signature. */
+/**
+ * Each encoding that at least one runtime decodes, and the first bytes of data in that encoding. Brotli data has no
+ * fixed first bytes.
+ */
 const SIGNATURES = new Map([
   ["gzip", [0x1f, 0x8b]],
   ["x-gzip", [0x1f, 0x8b]],
@@ -36,8 +39,8 @@ function encodingsOf({ headers }: Response): string[] {
 }
 
 /**
- * Whether `fetch` may have decompressed the body. Only fetched responses have a URL. False in workerd, which uses
- * Content-Encoding to compress the body again.
+ * Whether `fetch` may have decompressed the body. A response without a URL didn't come from `fetch`. Always false in
+ * workerd, which reads Content-Encoding and compresses the body again.
  */
 export function mayBeDecoded(response: Response): boolean {
   return !!response.url && encodingsOf(response).every((name) => SIGNATURES.has(name)) && !isWorkerd();
@@ -50,11 +53,11 @@ function isNode(): boolean {
 }
 
 /**
- * Prepares a copy of `response`. If `fetch` has decompressed it, the copy omits the headers that no longer apply.
- * Otherwise, `head` is `response` itself.
+ * Returns the parts for building a copy of `response`. If `fetch` has decompressed the body, `head` omits the headers
+ * that no longer apply. Otherwise, `head` is `response` itself.
  *
- * @param body - The response's body, or a stream with the same content. Use the returned one instead.
- * @param stop - Ends the wait for the body and leaves the headers unchanged.
+ * @param body - The response's body, or a stream with the same content. After this call, use the returned `body`.
+ * @param stop - If it aborts, this function stops waiting for the body and leaves the headers unchanged.
  */
 export async function partsToCopy(response: Response, body: Body, stop: AbortSignal): Promise<ResponseParts> {
   if (!mayBeDecoded(response) || stop.aborted) return { body, head: response };

@@ -21,8 +21,8 @@ export function parseRelease(context: ClientContext, value: unknown): ReleaseMod
 }
 
 /**
- * Completes a call even if the caller forgets to await it. Otherwise, a Worker would terminate it and leave the lock
- * held.
+ * Keeps a call running even if the caller forgets to await it. Otherwise, a Worker would cancel the call, and the lock
+ * would stay held.
  */
 export async function runToCompletion<T>(context: ClientContext, call: () => Promise<T>): Promise<T> {
   let end = () => {};
@@ -51,8 +51,8 @@ export async function runUnderLease<T>(
   const outer = outermost(lease);
   // Keep a Node process alive, since `fn` may be waiting only on `lease.signal`.
   const letExit = keepAlive(outer);
-  // Count a nested lease's callback as open work on the outer lease, so `close()` waits for it. `beginWork` doesn't
-  // count it, because a nested lease ends without a release.
+  // Count a nested lease's callback in the outer lease's `openWork`, so `close()` waits for the callback. `beginWork`
+  // only counts callbacks whose lease will be released, and a nested lease ends without a release.
   const nestedWork = outer === lease ? 0 : 1;
   outer.leaseState.openWork += nestedWork;
   let isAwaited = release !== "background";
@@ -61,7 +61,7 @@ export async function runUnderLease<T>(
     outer.checkHeld();
     return await beginWork(lease, () => fn(lease));
   } catch (error) {
-    // After an error, await the release even in background mode. If nothing catches the error, the process would exit
+    // After an error, await the release even in background mode. Otherwise, an uncaught error would end the process
     // before the release finishes.
     isAwaited = true;
     throw restoreAbortReason(error, lease.signal);

@@ -95,8 +95,8 @@ export async function endLeases(
 
   const letFinish = () =>
     releaseExcept((lease) => lease.openWork > 0 || lease.followers.size > 0, { isTimeUp: false });
-  // If clients are closed in sequence with the same `until`, the deadline may have passed before this client asks its
-  // callbacks to stop. Those callbacks still get CLEAN_UP_MS.
+  // A running callback gets CLEAN_UP_MS after it's asked to stop, even if the deadline had already passed by then. That
+  // can happen when several clients are closed in sequence with the same `until`.
   const cleansUp = (lease: LeaseState) =>
     lease.storesResult || (lease.openWork > 0 && clock.now() < started + CLEAN_UP_MS);
   const letCleanUp = () => releaseExcept((lease) => cleansUp(lease) || isWriting(lease), { isTimeUp: true });
@@ -116,14 +116,14 @@ export async function waitWhile(clock: Clock, end: GetDeadline, condition: () =>
 }
 
 /**
- * Whether the lease was serialized for someone else to adopt. That doesn't apply to a lease whose callback's result
- * will be stored, because such a lease is only serialized for logging.
+ * Whether the lease was serialized for someone else to adopt. Always false if the result of the lease's callback will
+ * be stored, because such a lease is only serialized for logging.
  */
 function isLeftToAdopter(lease: LeaseState): boolean {
   return lease.isHandedOver && !lease.storesResult;
 }
 
-/** An in-flight write releases the lease itself, and a separate release could overtake it. */
+/** Whether a write that also releases the lease is in flight. A separate release could reach the store before it. */
 function isWriting(lease: LeaseState): boolean {
   return lease.isReleasing;
 }

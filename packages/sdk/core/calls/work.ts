@@ -22,8 +22,8 @@ export interface LeaseWithWork<T> {
 }
 
 /**
- * Stops the acquisition when the work got its result without the lock. It's handled like any other definite rejection,
- * so the attempt is canceled only if an earlier request may have left state behind.
+ * Thrown to stop acquiring when the piggybacked work got its result without needing the lock. This error is handled
+ * like any other definite rejection: the attempt is canceled only if an earlier request may have left state behind.
  */
 class SkippedError extends HoldfastError {
   constructor() {
@@ -31,7 +31,10 @@ class SkippedError extends HoldfastError {
   }
 }
 
-/** Acquires a mutex using `acquireFn`. Every request carries the work, since any of them could be granted. */
+/**
+ * Acquires a mutex using `acquireFn`. The work piggybacks on every acquire request, because any of those requests could
+ * be the one that gets the lock.
+ */
 export async function acquireWith<T>(
   context: ClientContext,
   name: string,
@@ -56,8 +59,8 @@ export async function acquireWith<T>(
 }
 
 /**
- * Releases a lease from `acquireWith` with a request that carries work. The request is sent even if the lease is lost, so
- * the store decides the outcome. If the request fails, the lease is unaffected.
+ * Releases a lease from `acquireWith`, with work piggybacked on the release request. The request is sent even if the
+ * lease is lost, so the store decides the outcome. If the request fails, the lease is unaffected.
  *
  * @throws HoldfastError `invalid-argument` if the lease was already released.
  */
@@ -87,12 +90,15 @@ export function registerWorkContext({ close }: Client, context: ClientContext): 
   contexts.set(close, context);
 }
 
-/** False for lock service clients, quorums, and clients from another copy of this package. */
+/**
+ * Whether work can piggyback on this client's requests. False for lock service clients, quorums, and clients from
+ * another copy of this package.
+ */
 export function supportsWork(locks: Partial<Client>): boolean {
   return locks.close !== undefined && contexts.has(locks.close);
 }
 
-/** Like `locks.tryAcquire`, but carries work. Check `supportsWork` first. */
+/** Like `locks.tryAcquire`, but piggybacks work on the request. Check `supportsWork` first. */
 export function tryAcquireWith<T>(
   { close }: Client,
   name: string,

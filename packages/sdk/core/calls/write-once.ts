@@ -51,16 +51,16 @@ export async function writeOnce<T extends { readonly status: string }>(
     );
   } catch (error) {
     const wasRejected = cannotBeSent(error) || (reportsRetries && isRejectedBeforeWrite(error));
-    // The error only describes the last request, so after a retry, an earlier request may have written. The exception
-    // is `too-large`: if the retry got that error too, the request itself is too large and never ran.
+    // The error only describes the last request. If that was a retry, an earlier request may have applied the writes.
+    // `too-large` is an exception: if the retry got that error too, the request itself is too large and never ran.
     const mayHaveRun = !isTooLarge(error) && (wasRetried || !wasRejected);
     throw mayHaveRun ? unknownOutcome(error) : error;
   }
   const { status } = reply;
   if (status === "uncertain") throw unknownOutcome(messages.stopped);
   if (status !== "lost") return reply;
-  // The lease had ended, and the script found no receipt of an earlier write. After a retry, an earlier request may
-  // still have written, because an interrupted script leaves no receipt and the database can lose one.
+  // The lease had ended, and the script found no receipt of an earlier write. If we retried, an earlier request may
+  // have applied the writes anyway: an interrupted script leaves no receipt, and the database can lose a receipt.
   if (wasRetried) throw unknownOutcome(LEASE_ENDED);
   throw new LockLostError(name, fence, state.loss ?? (state.leftMs() > 0 ? "taken" : "expired"));
 }
@@ -75,8 +75,8 @@ function cannotBeSent(error: unknown): boolean {
 }
 
 /**
- * Whether the database rejected the request before any write. Unknown commands don't qualify, because they can fail
- * mid-script.
+ * Whether the database rejected the request before any write. An unknown-command error doesn't count, because it can
+ * occur partway through a script.
  */
 function isRejectedBeforeWrite(error: unknown): boolean {
   if (error instanceof UnacknowledgedError) return false;

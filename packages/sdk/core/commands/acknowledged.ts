@@ -11,7 +11,10 @@ export const granted: Rule = (reply) => first(reply) === "granted";
 /** Like `granted`, for a reply that pairs the lock's reply with the work's result. See `work.ts`. */
 export const grantedWithWork: Rule = (reply) => Array.isArray(reply) && first(reply[0]) === "granted";
 
-/** Also true when a retry reports an earlier write, because that write may not have reached the replicas. */
+/**
+ * True if the script wrote. Also true if a retry reports that an earlier request wrote, because that write may not have
+ * reached the replicas.
+ */
 export const written: Rule = (reply) => first(reply) === 1;
 
 /** A quorum node's vote. */
@@ -25,8 +28,8 @@ export const converted: Rule = (reply) => first(reply) === "converted";
 export const extended: Rule = (reply) => Array.isArray(reply) && reply.some((leftMs) => leftMs > 0);
 
 /**
- * True for a successful write, which replies with the caller's own token (a higher token means rejection). Also true
- * for a successful read, because it blocks later writes with lower tokens.
+ * True for a successful write or read. A successful write replies with the caller's own token, and a rejected one
+ * replies with a higher token. Reads count because a read blocks later writes that have lower tokens.
  */
 export const guarded: Rule = (reply, [fence]) => first(reply) === "found" || String(reply) === fence;
 

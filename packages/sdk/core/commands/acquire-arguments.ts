@@ -4,15 +4,15 @@ import { hasOneSlot } from "./slots.ts";
 import { type AttemptTerms, type Claim, encodeQueueEntry, type Target } from "./target.ts";
 
 /**
- * How to acquire a lock. `try` acquires it only if it's free and has no waiters, and `wait` joins the queue.
- * `barge-try` and `barge` do the same but jump the queue to take free capacity. `barge-steal` also revokes the current
- * leases.
+ * How to acquire a lock:
+ * - `try`: only if it's free and has no waiters.
+ * - `wait`: join the queue.
+ * - `barge-try`, `barge`: like `try` and `wait`, but take free capacity ahead of waiters.
+ * - `barge-steal`: also revoke the current leases.
  */
 export type AcquireMode = "try" | "wait" | "barge" | "barge-try" | "barge-steal";
 
-/**
- * Arguments for the `acquire` command, which fails instead of queuing behind `maxWaiters` waiters (0 means unlimited).
- */
+/** Arguments for the `acquire` command. It fails if `maxWaiters` waiters are already queued (0 means no limit). */
 export type AcquireArguments = [
   target: Target,
   claim: Claim,
@@ -32,7 +32,8 @@ export function encodeAcquire(
   readonly args: readonly (string | number)[];
   readonly options: RunOptions;
 } {
-  // The last argument says whether PUBLISH counts all subscribers. In a cluster, it only counts one node's.
+  // The last argument says whether PUBLISH's reply counts all subscribers. In a cluster, the reply only counts the
+  // subscribers on one node.
   const entry = encodeQueueEntry(namespace, target, claim, terms, hasOneSlot(store));
   // Calls that wait for the lock also retry through an outage.
   const patienceMs = acquireMode === "wait" || acquireMode === "barge" ? Number.POSITIVE_INFINITY : 0;

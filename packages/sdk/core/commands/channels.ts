@@ -1,7 +1,7 @@
 import { MAX_NAME_LENGTH } from "../limits.ts";
 
-// Notification channels. These names omit the namespace, which is added when they reach the store, so a service between
-// the client and the store can choose it. They appear in URLs, so they only use URL-safe characters.
+// Notification channel names. They appear in URLs, so they only use URL-safe characters. They omit the namespace, which
+// is added when a name reaches the store. That lets a service between the client and the store choose the namespace.
 
 /** The channel for a client's waiters. The token is that client's secret. */
 export function wakeUpChannel(token: string): string {

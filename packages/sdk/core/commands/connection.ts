@@ -21,9 +21,10 @@ export interface Connection<Commands extends LeaseCommands = LockCommands> {
    */
   readonly revocable?: ((revoke: () => void) => void) | undefined;
   /**
-   * @internal Like `revocable`, but for the start of `close()`. `revokeIdle` skips leases whose callback's result will
-   * be stored and returns their claims, so `close()` can let those callbacks finish and release the leases itself. With
-   * `sparesWork`, it skips every lease with a running callback.
+   * @internal Like `revocable`, but provides `revokeIdle`, for use at the start of `close()`. `revokeIdle` skips any
+   * lease whose callback's result will be stored. With `sparesWork`, it skips every lease with a running callback. It
+   * returns the skipped leases' claims, so `close()` can let their callbacks finish and then release those leases
+   * itself.
    */
   readonly closable?: ((revokeIdle: (sparesWork?: boolean) => readonly Claim[]) => void) | undefined;
   /** @internal Called when a lease is serialized to JSON. The connection must not automatically release that lease. */

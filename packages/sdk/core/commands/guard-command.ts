@@ -24,7 +24,7 @@ export interface GuardRequest {
 }
 
 export interface GuardReply {
-  /** The key's highest fencing token. The request succeeded if this matches its token. */
+  /** The key's highest fencing token. If it equals the request's token, the request succeeded. */
   readonly fence: number;
   readonly value: string | null;
 }
@@ -43,8 +43,8 @@ export function guardCommand(store: Store): GuardCommand {
     const args = [fence, writer, number, keepMs, action.type, value, ttlMs].map(String);
     const reply = await store.run(guardScript, [key, fenceKey], args, options);
     const isRead = action.type === "get";
-    // A plain number is the key's highest fencing token. A read only gets this reply when it's rejected, so the token
-    // must then be higher than the caller's.
+    // A reply that's a plain number is the key's highest fencing token. A read only gets such a reply when it's
+    // rejected, so for a read, the number must be higher than the caller's token.
     if (!Array.isArray(reply))
       return { fence: decodeInteger(reply, isRead ? fence + 1 : fence), value: null };
     const [status, found = null, measure] = list(reply);

@@ -21,8 +21,8 @@ export interface LeaseCommands {
   acquire(...acquire: AcquireArguments): Promise<AcquireReply>;
   /**
    * Extends leases and returns each one's remaining milliseconds: 0 if it's no longer held, or -1 if unknown. If this
-   * takes multiple requests, `onSend` is only called for the first, so no lease is trusted for too long. `minFence`
-   * raises a lease's fencing token so that separately acquired locks can share one.
+   * takes multiple requests, call `onSend` only for the first, so no lease is trusted for too long. `minFence` raises a
+   * lease's fencing token, so separately acquired locks can share a token.
    */
   extend(
     leases: readonly (Claim & { name: string; ttlMs: number; minFence?: number | undefined })[],
@@ -48,7 +48,7 @@ export interface LeaseCommands {
 export interface Leftover {
   readonly name: string;
   readonly claim: Claim;
-  /** The `acquire` arguments, if the attempt may be queued or in flight. Otherwise, only a lease can remain. */
+  /** The `acquire` arguments. Set if the attempt may be queued or in flight. If unset, only a lease can remain. */
   readonly asked?: { readonly target: Target; readonly terms: AttemptTerms };
 }
 

@@ -46,7 +46,8 @@ function leaseScripts(
   run: ReturnType<typeof scriptCaller>,
 ): StoreLeaseCommands {
   const slotOf = createSlotLookup(store, namespace);
-  // The last argument says whether PUBLISH counts all subscribers. In a cluster, it only counts one node's.
+  // The last argument of `encodeQueueEntry` says whether PUBLISH's reply counts all subscribers. In a cluster, the
+  // reply only counts the subscribers on one node.
   const encodeEntry = (target: Target, claim: Claim, terms: AttemptTerms) =>
     encodeQueueEntry(namespace, target, claim, terms, hasOneSlot(store));
 

@@ -66,8 +66,8 @@ export interface LockCommands extends LeaseCommands {
     options: RunOptions,
   ): Promise<(InspectReply | undefined)[]>;
   /**
-   * Force-releases a lock and returns whether a lease was revoked. `attempt` identifies this call. `holder` (an attempt
-   * hash or fencing token) restricts it to one lease.
+   * Force-releases a lock and returns whether a lease was revoked. `attempt` identifies this call. Pass `holder` (an
+   * attempt hash or fencing token) to revoke only that lease.
    */
   forceRelease(name: string, attempt: string, options: RunOptions, holder?: string): Promise<boolean>;
   /** Returns the latch's remaining count. */
