@@ -86,8 +86,8 @@ export function repliesContract({ store, name }: ContractClients): void {
   it.each([
     ["return 0", 0],
     ["return -1", -1],
-    // Avoids the last 48 integers below 2^53, which some clients misparse. As microsecond timestamps, they don't occur
-    // until the year 2255.
+    // Stay below the last 48 integers before 2^53, because some clients misparse them. Microsecond timestamps won't
+    // reach those values until the year 2255.
     ["return 9007199254740900", 9007199254740900],
     ["return nil", null],
     ["return false", null],

@@ -67,8 +67,8 @@ export interface CheckOptions {
    */
   readonly checks?: readonly string[];
   /**
-   * How late a holder may detect a lost lease, because clocks count whole milliseconds and timers fire slightly late.
-   * Doesn't weaken mutual exclusion. Default: 5.
+   * How late a holder may detect a lost lease. Allows for millisecond rounding and slightly late timers. Doesn't weaken
+   * mutual exclusion. Default: 5.
    */
   readonly toleranceMs?: number;
   /** How long a waiter's unconfirmed reservation lasts. Default: not checked, unless the operation sets `claimMs`. */
@@ -107,7 +107,7 @@ export interface CheckOptions {
   /** With `handsOn`, how long `fair: false` clients may reacquire the lock ahead of the next waiter. Default: 0. */
   readonly passedMs?: number;
   /**
-   * Number of later grants of a lock after which the server may forget an attempt and treat a late duplicate as a new
+   * After this many later grants of a lock, the server may forget an attempt and treat a late duplicate as a new
    * request. Default: never.
    */
   readonly remembered?: number;

@@ -52,7 +52,7 @@ export interface Invoked extends OfOperation<"invoked"> {
   readonly ttlMs?: number;
   /** How long an unconfirmed reservation lasts. Default: the check options' `claimMs`. */
   readonly claimMs?: number;
-  /** Maximum lease duration with renewals. Without failures, this is also the minimum. Default: not checked. */
+  /** Maximum lease duration with renewals. If nothing fails, the lease must last this long. Default: not checked. */
   readonly lastsMs?: number;
   /** The call fails instead of queuing behind this many waiters. Default: unlimited. */
   readonly maxWaiters?: number;
@@ -97,8 +97,8 @@ export interface Extended extends OfOperation<"extended"> {
 }
 
 /**
- * The holder requests a different weight: a writer downgrades, or the only reader upgrades. Until the response arrives,
- * it may rely on the smaller weight.
+ * The holder requests a new weight: a writer downgrades, or the only reader upgrades. Until the response, the holder
+ * may rely on the smaller weight.
  */
 export interface Converting extends OfOperation<"converting"> {
   readonly weight: number;

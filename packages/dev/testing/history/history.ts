@@ -24,7 +24,12 @@ export interface History {
   readonly lastAt: number;
 }
 
-/** @param toleranceMs how long after expiration a lease may be extended, since some clocks count whole milliseconds. */
+/**
+ * Groups a history's events by operation and by lock.
+ *
+ * @param toleranceMs how long after expiration a lease may still be extended. This allows for clocks that count only
+ * whole milliseconds.
+ */
 export function readHistory(events: readonly HistoryEvent[], toleranceMs: number): History {
   const operations = new Map<Operation, OperationRecord>();
   const names = new Map<string, NameHistory>();
@@ -141,8 +146,9 @@ function endReliance({ reliance }: OperationRecord, { type, at }: Handed | Lost 
 }
 
 /**
- * Returns when a lease stops being exclusive because the server lost it or the server's clock jumped, or `Infinity` if
- * never. If the fault occurred while the grant was in flight, the whole lease is exempt.
+ * Returns the time from which a lease is exempt from mutual exclusion, or `Infinity` if it never is. A lease becomes
+ * exempt when the server loses it or the server's clock jumps. If that happens while the grant is in flight, the whole
+ * lease is exempt.
  */
 export function exemptFrom(name: NameHistory, record: OperationRecord): number {
   const { reliance } = record;

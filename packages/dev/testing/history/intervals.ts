@@ -78,7 +78,7 @@ export class FaultIndex {
   readonly clockStopped: OfClient;
   /** When a client may have missed published messages. */
   readonly deaf: OfClient;
-  /** When any fault affected the server or the client, except for the client's missed messages. */
+  /** When a fault affected the server or this client. Excludes faults that only made the client miss messages. */
   readonly touching: OfClient;
   /** When a response to the client may have been delayed. */
   readonly late: OfClient;

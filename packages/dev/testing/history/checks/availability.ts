@@ -10,8 +10,9 @@ export const outages: Check = ({ operations, faults }, { recoveryMs }, report) =
     const { op, invoked, granted, lost } = record;
     const { ttlMs = 0, lastsMs = ttlMs } = invoked;
     if (!granted || !lost || lastsMs <= ttlMs || ttlMs < recoveryMs) continue;
-    // Skip a loss reported after the holder started releasing, because that release may be what ended the lease on the
-    // server. This can happen in an update, whose lease stays active until the release returns.
+    // Skip a loss that was reported after the holder started releasing, because the release itself may have ended the
+    // lease on the server. This can happen during an update, where the client treats the lease as active until the
+    // release returns.
     if (record.releasing && record.releasing.at <= lost.at) continue;
     const calmFrom = lost.at - recoveryMs;
     if (calmFrom < granted.at || lost.at >= invoked.at + lastsMs * SHORTEST - recoveryMs) continue;
@@ -23,8 +24,8 @@ export const outages: Check = ({ operations, faults }, { recoveryMs }, report) =
 };
 
 /**
- * A call reports an unresponsive server only if there was a fault or too little time for a response. A non-waiting call
- * reports it within `tryMs`.
+ * Checks that a call fails with "server unavailable" only if there was a fault, or if the call allowed too little time
+ * for a response. A non-waiting call must report this error within `tryMs`.
  */
 export const availability: Check = ({ operations, faults }, measures, report) => {
   const { promptMs, aftermathMs = 0, toleranceMs, tryMs = Number.POSITIVE_INFINITY } = measures;

@@ -5,8 +5,9 @@ import { countWhile } from "../intervals.ts";
 import type { Conversion, OperationRecord } from "../operation-record.ts";
 
 /**
- * Checks upgrades and downgrades against the server states. A lease changes weight only when its holder requests it,
- * and once per request. The server rejects a conversion only if there are, or may be, other holders.
+ * Checks upgrades and downgrades against the server states. A lease changes weight only when its holder requests the
+ * change, and at most once per request. The server rejects a conversion only if the lock has, or may have, other
+ * holders.
  */
 export const conversions: Check = perName((name, _, report) => {
   if (name.states.length === 0) return;
@@ -18,8 +19,8 @@ function askedFor({ history, name, served }: NameHistory, report: Report): void 
   const used = new Map<Operation, number>();
   for (const { op, from, weight, continues } of served.all) {
     const asked = history.operations.get(op)?.conversions ?? [];
-    // An unchanged weight still counts as a conversion if the holder requested one. When a downgrade request is lost
-    // and the following upgrade arrives, the token changes but the weight doesn't.
+    // If the holder requested a conversion, check it even if the weight didn't change. For example, if a downgrade
+    // request is lost and the following upgrade arrives, the token changes but the weight doesn't.
     if (!continues || (continues.weight === weight && asked.length === 0)) continue;
     if (history.faults.exclusion.overlap(continues.from, from)) continue;
     const next = used.get(op) ?? 0;

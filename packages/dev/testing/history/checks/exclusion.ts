@@ -8,8 +8,9 @@ interface Span extends Stretch {
 }
 
 /**
- * The total weight that holders rely on never exceeds the capacity. Scans each lock's lease starts and ends in order,
- * processing ends first on ties.
+ * Checks that the total weight that holders rely on never exceeds the lock's capacity. It goes through the start and
+ * end times of the lock's leases in order. If one lease ends at the same time as another starts, the end is processed
+ * first.
  */
 export const exclusion: Check = perName((named, _, report) => {
   const { name } = named;
@@ -70,7 +71,8 @@ export const renewal: Check = perName(({ history, name, states }, measures, repo
 const LONGEST = 1.02;
 
 /**
- * When a renewing lease must end. Infinite if it has no limit, is extended manually, or a fault affected its client.
+ * Returns the time by which a renewing lease must end. Returns `Infinity` if the lease has no maximum hold time, if it
+ * was extended manually, or if a fault affected its client.
  */
 function holdEnd(
   { faults }: History,
@@ -86,7 +88,8 @@ function holdEnd(
     faults.touching(client).overlap(invoked.at, at)
   )
     return Number.POSITIVE_INFINITY;
-  // The hold time starts when the grant is confirmed, so allow one extra claim window for a lease that doesn't renew.
+  // The hold time starts when the client confirms the grant, which can take up to one claim window. If the lease
+  // doesn't renew, add that window to the limit.
   const confirmedMs = lastsMs > ttlMs ? 0 : claimMs;
   return granted.at + confirmedMs + Math.max(lastsMs, ttlMs) * LONGEST + promptMs;
 }

@@ -6,9 +6,12 @@ import { listFences, type Token } from "../operation-record.ts";
 import { weightAt } from "./conversions.ts";
 
 /**
- * Each fencing token is greater than the lock's earlier tokens. Grant A is known to be earlier than grant B if the
- * server states show it, if A's client received A before B's call started, or if A was received first and the two
- * leases can't overlap.
+ * Checks that each fencing token is greater than the lock's earlier tokens. Grant A is known to be earlier than grant B
+ * in any of these cases:
+ *
+ * - The server states show that A came first.
+ * - A's client received A before B's call started.
+ * - A was received before B, and the two leases can't overlap.
  */
 export const fences: Check = perName((name, _, report) => {
   byServer(name, report);
@@ -45,9 +48,9 @@ function byClients(named: NameHistory, report: Report): void {
   const { name } = named;
   const tokens = named.granted.flatMap((record) => {
     const isExempt = exemptFrom(named, record) < Number.POSITIVE_INFINITY;
-    // Arrival order shows grant order only for a token that arrived while its lease was valid. A paused client may
-    // receive a token after its lease has ended and after later grants. This happens with conversions, and with grants
-    // that arrive while the client's clocks are stopped.
+    // Infer grant order from arrival order only if the token arrived while its lease was valid. A paused client may
+    // receive its token after the lease has ended and later grants have been made. Such a late token can come from a
+    // conversion, or from a grant that arrived while the client's clocks were stopped.
     const { granted, reliance } = record;
     const cameInTime = granted && reliance && granted.until >= granted.at;
     const reliedUntil = cameInTime ? reliance.to : Number.NEGATIVE_INFINITY;
@@ -95,8 +98,8 @@ interface Write {
 }
 
 /**
- * A resource that checks fencing tokens never accepts a write after one with a greater token, unless the two leases can
- * coexist. Writes without a token are ignored.
+ * Checks that a resource that enforces fencing tokens never accepts a write if it has already accepted one with a
+ * greater token. That's allowed only if the two leases can coexist. Writes without a token are ignored.
  */
 export const effects: Check = (history, _, report) => {
   const latest = new Map<string, { any?: Write; exclusive?: Write }>();

@@ -131,8 +131,8 @@ export const loss: Check = (history, { toleranceMs }, report) => {
 };
 
 /**
- * Whether, at release, the holder's clocks hadn't passed `due` and the server still stored the lease. If so, no other
- * client can have replaced the lease.
+ * Whether the holder couldn't have detected the loss when it released the lease. That's the case if its clocks hadn't
+ * passed `due` and the server still stored the lease. No other client can have replaced a lease that's still stored.
  */
 function isLossHidden(
   history: History,

@@ -4,11 +4,12 @@ import type { History } from "../history.ts";
 import type { OperationRecord } from "../operation-record.ts";
 
 /**
- * A failed or released operation soon disappears from the server. A failed operation's lease and queue entry are gone
- * `graceMs` after the last fault.
+ * Checks that a failed or released operation soon disappears from the server. The deadline for removing a failed
+ * operation's lease and queue entry depends on the history:
  *
- * If the history records all faults, they're instead gone within `promptMs` of the failure. A client or server fault
- * moves that deadline to soon after the fault.
+ * - Normally, it's `graceMs` after the last fault.
+ * - If the history records all faults, it's `promptMs` after the operation failed. If a client or server fault
+ *   interferes, the deadline moves to soon after that fault.
  */
 export const leftovers: Check = perName(({ history, name, states, served }, measures, report) => {
   const { operations, faults, lastAt } = history;
@@ -22,7 +23,8 @@ export const leftovers: Check = perName(({ history, name, states, served }, meas
       if (!due.has(record)) due.set(record, findDue(history, record, measures));
       const gone = due.get(record);
       if (!gone || until <= gone.by || faults.exclusion.overlap(record.invoked.at, at)) return;
-      // Count later grants from when the server ended the lease, which may be long before the response arrived.
+      // The server may forget a released operation after `remembered` later grants. Count those grants from when the
+      // server ended the lease, which may be long before the client got the response.
       const endedAt = Math.min(gone.at, ...served.of(op).map(({ to }) => to));
       const { remembered = Number.POSITIVE_INFINITY } = measures;
       if (record.released && served.endedIn(endedAt, at) >= remembered) return;
@@ -41,7 +43,7 @@ export const leftovers: Check = perName(({ history, name, states, served }, meas
 /** The server's clock may be slower by this factor. */
 const LONGEST = 1.02;
 
-/** When a finished call's queue entry expires. The server may still store it. */
+/** Returns when a finished call's queue entry expires. The server may still store the entry after that. */
 function findPlaceEnd(record: OperationRecord | undefined): number {
   const waitMs = record?.invoked.waitMs;
   return record?.ended && waitMs !== undefined
@@ -71,9 +73,9 @@ function findDue(history: History, record: OperationRecord, measures: Measures):
 }
 
 /**
- * Whether the operation had a lease or queue entry when its call ended, created by a request the client knows about. An
- * entry created by a network duplicate doesn't count. The duplicate may run while the original request's rejection is
- * still in flight.
+ * Whether the operation had a lease or queue entry when its call ended. Returns false if a network duplicate created
+ * it, because the client doesn't know about duplicates. A duplicate can run while the original request's rejection is
+ * still on its way to the client.
  */
 function isOwnDoing(states: readonly ServerState[], op: Operation, endedAt: number): boolean {
   const earlier = states.filter(({ at }) => at <= endedAt);
@@ -99,8 +101,8 @@ function goneBy(
     const lastFaultAt = touching.endOf(at);
     return (Number.isNaN(lastFaultAt) ? at : Math.max(at, lastFaultAt + aftermathMs)) + promptMs;
   }
-  // A fault may have disrupted cleanup, so allow extra time after the faults stop. The client may wait for a final
-  // response that never arrives, and its backoff is long after many retries.
+  // A fault may have disrupted cleanup, so allow extra time after the faults stop. The client may still be waiting for
+  // a response that was lost. After many retries, it also backs off for a long time before the next one.
   const calm = Math.max(faults.calmFrom(client, sentAt, 2 * aftermathMs + promptMs), at);
   return calm + Math.min(calm - at, aftermathMs) + aftermathMs + promptMs;
 }

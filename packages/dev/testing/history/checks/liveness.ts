@@ -26,9 +26,9 @@ const endless: Check = (history, { livenessMs = Number.POSITIVE_INFINITY }, repo
 const LONGEST = 1.02;
 
 /**
- * A wait for one lock ends after `waitMs`, provided that its requests get responses. If the client is frozen at that
- * point, the wait ends as soon as the client resumes. The timeout may start at the first response, because a Worker
- * can't know the time before then.
+ * Checks that a wait for a single lock ends after `waitMs`, provided that its requests get responses. If the client is
+ * frozen when the time runs out, the wait must end as soon as the client resumes. The client may start counting
+ * `waitMs` at the first response, because a Worker can't know the time before then.
  */
 const overdue: Check = ({ operations, faults }, { promptMs, aftermathMs = 0 }, report) => {
   if (promptMs === undefined) return;
@@ -47,16 +47,17 @@ const overdue: Check = ({ operations, faults }, { promptMs, aftermathMs = 0 }, r
 };
 
 /**
- * Whether a wait should still end on time despite this fault: requests get responses, and timers fire on time once the
- * client is running.
+ * Whether a wait should still end on time despite this fault. It should if requests still get responses, and if timers
+ * fire on time once the client is running again.
  */
 function leavesWaitsAlone({ breaks, only, clockStopped }: Fault): boolean {
   return only === "notifications" || (breaks === "client" && !clockStopped);
 }
 
 /**
- * After the last fault, a lock that the first waiter could acquire stays free for at most `idleMs`. If the history
- * records all faults, it stays free for at most `promptMs` unless a fault affects that waiter.
+ * Checks that a lock doesn't stay free while the first waiter could acquire it. After the last fault, the lock may stay
+ * free for at most `idleMs`. If the history records all faults, the lock may stay free for at most `promptMs`, unless a
+ * fault affects that waiter.
  */
 export const stalls: Check = (history, measures, report) => {
   idle(history, measures, report);
@@ -103,7 +104,8 @@ const calm = perName(({ history, name, states }, { promptMs, aftermathMs }, repo
     const nextAt = states[i + 1]?.at ?? lastAt;
     const free = freeFrom(state, weight);
     if (first?.op !== op) first = { op, since: state.at, free };
-    // Keep the earlier time if the lock was already free and nobody jumped the queue.
+    // Update the time at which the lock becomes free. If it was already free and nobody jumped the queue, keep the
+    // earlier time.
     else if (first.free > state.at || free > state.at) first.free = free;
     const by = first.free + promptMs;
     if (by >= nextAt || (ended && ended.at <= by) || (granted && granted.at <= by)) return;

@@ -35,8 +35,9 @@ const servedOnce = perName(({ history, name, served }, measures, report) => {
     if (!before || history.faults.exclusion.overlap(before.from, serve.from)) continue;
     const { op, from, fence, attempt, weight, continues } = serve;
     const { conversions = [], names = [] } = history.operations.get(op) ?? {};
-    // An attempt normally keeps one token, with two exceptions. A conversion may change it (see the `conversions`
-    // check). Multiple locks acquired one at a time may also change tokens, because they end up sharing one.
+    // An attempt normally keeps the same token, with two exceptions. A conversion may change the token (see the
+    // `conversions` check). And if a call acquires multiple locks one at a time, their tokens may be replaced with a
+    // common token.
     const converted =
       continues && (continues.weight !== weight || conversions.length > 0 || names.length > 1);
     if (from < before.to) report`${from}: the server held ${{ name }} for ${{ op }} twice at ${{ at: from }}`;
@@ -61,8 +62,8 @@ const queuedOnce = perName(({ history, name, states }, _, report) => {
     const { op } = last;
     const record = history.operations.get(op);
     if (!record || history.faults.order.overlap(record.invoked.at, at)) continue;
-    // After a fault, an older attempt may still hold the lock while a new one waits. A call that missed its lease
-    // retries with a new attempt, and the request that releases the old attempt may be lost.
+    // After a fault, an operation may hold the lock under an old attempt while it waits under a new one. This happens
+    // if the call misses its lease and retries, and the request to release the old attempt is lost.
     const isDisturbed = history.faults.touching(record.client).overlap(record.invoked.at, at);
     const held = holders.some(
       (holder) => holder.op === op && holder.until > at && (holder.attempt === last.attempt || !isDisturbed),

@@ -2,11 +2,13 @@ import { type Check, perName } from "../check.ts";
 import type { NameHistory } from "../history.ts";
 import { bounded, type OperationRecord } from "../operation-record.ts";
 
-// These checks compare server states with what the caller requested, regardless of what the lease reports.
+// These checks compare the server states with the options that the caller passed, regardless of what the returned lease
+// reports.
 
 /**
- * When a call returns a lease, the server holds it for the full `ttlMs`, minus transit time. Only the state at that
- * moment counts, because a later request might never be sent.
+ * Checks that when a call returns a lease, the server holds it for the full `ttlMs`, minus transit time. The check
+ * looks only at the server state when the call returns. A later extension doesn't count, because the client might never
+ * send it.
  */
 export const wholeLease: Check = perName((named, { travelMs, toleranceMs, aftermathMs = 0 }, report) => {
   if (travelMs === undefined) return;
@@ -16,8 +18,9 @@ export const wholeLease: Check = perName((named, { travelMs, toleranceMs, afterm
     const holder = granted && holderAt(named, record, granted.at);
     if (!granted || !holder || invoked.ttlMs === undefined) continue;
     const begun = served.of(op).find(({ attempt }) => attempt === holder.attempt)?.from ?? invoked.at;
-    // If a fault may have delayed the lease, count its TTL from the server's grant. With multiple locks, any fault can
-    // delay it, because one lock may have to wait while the request for another is retried.
+    // If a fault may have delayed the lease on its way to the caller, count the TTL from when the server granted it. In
+    // a call for multiple locks, any fault can cause such a delay: one lock is already held while the request for
+    // another is retried.
     const isLate =
       record.names.length > 1
         ? history.faults.felt(record.client, begun, granted.at, aftermathMs)
@@ -28,7 +31,7 @@ export const wholeLease: Check = perName((named, { travelMs, toleranceMs, afterm
   }
 });
 
-/** No view of a lease shows more weight or more time than the server holds at that moment. */
+/** Checks that no view of a lease reports more weight or a later expiration than the server has at that moment. */
 export const views: Check = perName((named, _, report) => {
   const { history, name, states } = named;
   if (states.length === 0) return;
@@ -56,8 +59,8 @@ export const lockDelay: Check = perName(({ history, name, granted, served }, { t
     if (last.from > told.at && !last.continues) continue;
     const next = served.all.find(({ from, continues }) => from >= last.to && !continues);
     if (!next || next.from >= last.to + lockDelayMs - toleranceMs) continue;
-    // A release ends the lock-delay even after the lease has expired. That includes the automatic release that a client
-    // sends when it stops renewing or is closed.
+    // A release ends the lock-delay even if the lease has already expired. A client also sends a release automatically
+    // when it stops renewing or is closed, so skip those cases too.
     const byItself = lost && (lastsMs > ttlMs || faults.touching(client).overlap(lost.at, lost.at));
     if (byItself || (releasing && releasing.at <= next.from)) continue;
     if (faults.exclusion.overlap(invoked.at, next.from)) continue;
@@ -65,7 +68,10 @@ export const lockDelay: Check = perName(({ history, name, granted, served }, { t
   }
 });
 
-/** The operation's lease on the server at that time, unless the server may have lost data or its clock jumped. */
+/**
+ * Returns the operation's lease on the server at time `at`. Returns `undefined` if there's none, or if the server may
+ * have lost data or had a clock jump since the call started.
+ */
 function holderAt(named: NameHistory, { op, invoked }: OperationRecord, at: number) {
   if (named.history.faults.exclusion.overlap(invoked.at, at)) return undefined;
   const own = named.stateAt(at)?.holders.filter((holder) => holder.op === op && holder.until > at);

@@ -5,8 +5,9 @@ import type { OperationRecord } from "../operation-record.ts";
 import { freeFrom } from "../served.ts";
 
 /**
- * If the holders and any number of waiters at the front die together, a live client acquires the lock within two claim
- * windows after the leases expire. If multiple clients died, it may take one more `ttlMs`.
+ * Checks that dead clients don't block the lock for long. If the holders die together with any number of waiters at the
+ * front of the queue, a live client must acquire the lock within two claim windows after the leases expire. If multiple
+ * clients died, that deadline is extended by one `ttlMs`.
  */
 export const successors: Check = perName((named, measures, report) => {
   const { history, name, served } = named;
@@ -64,7 +65,7 @@ function isDead({ history }: NameHistory, client: string, at: number): boolean {
   return history.faults.down(client).endOf(at) === Number.POSITIVE_INFINITY;
 }
 
-/** A waiter polls once more before giving up, so a missed notification alone can't cause a timeout. */
+/** Checks that a missed notification alone never causes a timeout. A waiter must poll once more before giving up. */
 export const lastLook: Check = perName((named, { promptMs, travelMs, aftermathMs = 0 }, report) => {
   if (promptMs === undefined || travelMs === undefined) return;
   const { history, name } = named;

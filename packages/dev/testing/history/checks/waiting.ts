@@ -10,12 +10,12 @@ export const claims: Check = perName(({ history, name, served, states }, measure
     const { op, from } = serve;
     const record = history.operations.get(op);
     const claimMs = record?.invoked.claimMs ?? measures.claimMs;
-    // Skip unfair requests. They can acquire a free lock directly even while queued, so the grant may not be a
+    // Skip `fair: false` calls. Even while queued, they can acquire a free lock directly, so their grant may not be a
     // reservation.
     if (!serve.fromQueue || !record?.fair || claimMs === undefined) continue;
     if (serve.begunIn.requestedBy?.includes(op)) continue;
-    // Look for data loss since the client first got the lock. After data loss, the server may grant the lock again to a
-    // client that still holds and renews it.
+    // Skip the grant if the server lost data at any time since the client first got the lock. The server may then have
+    // granted the lock again to a client that still holds and renews it.
     const knownSince = Math.min(record.granted?.at ?? from, from);
     if (history.faults.exclusion.overlap(knownSince, serve.to)) continue;
     const limit = from + claimMs + measures.toleranceMs;
@@ -39,21 +39,22 @@ function wasConfirmed(states: readonly ServerState[], op: Operation, from: numbe
 }
 
 /**
- * For states without `requestedBy`: whether the operation's own request may have acquired the lock for the full TTL.
+ * Whether the operation may have acquired the lock with its own request, and so for the full TTL. This is needed only
+ * for states that don't record `requestedBy`.
  */
 function byOwnRequest(states: readonly ServerState[], at: number, op: Operation): boolean {
   const before = states.filter((state) => state.at < at).at(-1);
-  // The lock was free, so only the first waiter's request can have acquired it.
+  // If the lock was free and this operation was first in the queue, only its own request can have acquired the lock.
   const wasFree = before?.holders.every(({ until }) => until < at) === true;
   if (wasFree && before?.queue[0]?.op === op) return true;
-  // A first waiter that polls gets the lock through its own request. The server waits for that request until a later
-  // waiter is allowed to overtake it.
+  // If the first waiter polls, it acquires the lock with its own request. The server waits for that request, but
+  // eventually lets a later waiter go ahead.
   return before?.queue[0]?.polls === true || before?.aside?.some((waiter) => waiter.op === op) === true;
 }
 
 /**
- * A release atomically grants the lock to the next waiter. Only a release by a `fair: false` client may leave the lock
- * free, and only within `passedMs` of the first time that waiter was bypassed.
+ * Checks that a release atomically grants the lock to the next waiter. The only exception is a release by a `fair:
+ * false` client, which may leave the lock free. The exception ends `passedMs` after that waiter was first bypassed.
  */
 export const handOn: Check = perName(({ history, name, states, served }, measures, report) => {
   const { handsOn, passedMs = 0, toleranceMs } = measures;
@@ -92,8 +93,8 @@ export const places: Check = perName((name, measures, report) => {
     const { waitMs, claimMs, ttlMs = 0 } = history.operations.get(serve.op)?.invoked ?? {};
     const at = since.get(encodeKey(serve));
     if (!serve.fromQueue || waitMs === undefined || claimMs === undefined || at === undefined) continue;
-    // Check only grants that are clearly reservations, because the waiter's own request may acquire a free lock at the
-    // very end of the wait.
+    // Check only grants that are clearly reservations. Any other grant may have come from the waiter's own request,
+    // which can acquire a free lock at the very end of the wait.
     if (ttlMs <= claimMs || serve.firstUntil > serve.from + claimMs + toleranceMs) continue;
     if (serve.from <= at + waitMs * LONGEST + toleranceMs || history.faults.order.overlap(at, serve.from))
       continue;
@@ -155,8 +156,8 @@ export const wakeUps: Check = perName(({ history, name, served }, measures, repo
     const { client, granted, ended } = record;
     // The client already acquired the lock. A late duplicate created this queue entry.
     if (granted && granted.at < from) continue;
-    // A lease that was extended past `by` counts as confirmed even if it ended sooner. A call for multiple locks may
-    // release a confirmed lease immediately if it lost another of its locks.
+    // Count a lease as confirmed if it was ever extended past `by`, even if it ended before `by`. It can end that early
+    // because a call for multiple locks may release it immediately after losing another lock.
     const isConfirmed = to > by || seenIn.holders.some((holder) => holder.op === op && holder.until > by);
     const knows =
       isConfirmed || (granted && granted.at <= by && (findFence(record, name) ?? fence) === fence);

@@ -10,7 +10,7 @@ export interface Configuration {
   readonly held: readonly Item[];
   /** Acquire calls that have started but haven't taken effect yet. */
   readonly open: readonly Item[];
-  /** Rejected calls that still need a cause, because their weight has fit at every point so far. */
+  /** Rejected calls that have no known cause yet: so far, the lock has always had room for their weight. */
   readonly unexplained: readonly Item[];
 }
 
@@ -89,9 +89,13 @@ export interface Item {
   readonly id: number;
   readonly record: OperationRecord;
   /**
-   * - `lease`: acquires the weight between `call` and `due`, and releases it between `free` and `gone`, if ever.
-   * - `ghost`: does the same at any time after `call`, or does nothing. The client doesn't know which.
-   * - `refusal`: the weight didn't fit at some point between `call` and `due`.
+   * How the operation affects the lock:
+   *
+   * - `lease`: acquires its weight between `call` and `due`. If it releases the weight, it does so between `free` and
+   *   `gone`.
+   * - `ghost`: may acquire and release its weight at any time after `call`, or may do nothing. The client doesn't know
+   *   which.
+   * - `refusal`: was rejected, so at some point between `call` and `due` the lock had no room for its weight.
    */
   readonly kind: "lease" | "ghost" | "refusal";
   readonly weight: number;
@@ -124,12 +128,14 @@ export function listItems(name: NameHistory, model: LockModel, lingerMs: number)
       const to = Math.min(reliance.to, conversions[0]?.asked.at ?? NEVER, exemptFrom(name, record));
       const gone = released?.outcome === "released" ? released.index : NEVER;
       const free = Math.min(rightBefore(history.events, to), gone);
-      // If the holder could never rely on the lease, nothing is known about it, so model it as a ghost.
+      // If there was never a time when the holder could rely on the lease, we know nothing about the lease. Model it as
+      // a ghost.
       add(to <= reliance.from ? ghost : { ...ghost, kind: "lease", due: granted.index, free, gone });
     } else if (ended?.type !== "failed") add(ghost);
-    // Ignore a rejected call for multiple locks, because any of them may have caused the rejection.
+    // Ignore a rejected call for multiple locks, because we can't tell which lock caused the rejection.
     else if (!waits && record.names.length === 1) {
-      // A rejection needs no conflicting holder if a client may have been waiting or the server may have lost data.
+      // The rejection is already explained if another client may have been waiting, or if the server may have lost
+      // data. Otherwise, the search must find a conflicting holder.
       const explained =
         waiting.overlap(call, ended.index) ||
         history.faults.exclusion.overlap(invoked.at - lingerMs, ended.at);

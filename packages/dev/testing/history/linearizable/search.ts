@@ -89,8 +89,9 @@ function follow(before: Configuration, { place, what, item }: Step, limits: Limi
 }
 
 /**
- * Returns `start` plus the configurations in which an open item acquires the lock early and so explains a rejection.
- * Call it before processing a release or the end of a rejected call.
+ * Tries to explain rejections by letting open items acquire the lock early. Returns `start`, plus each resulting
+ * configuration that has fewer unexplained rejections. Call this before processing a release or the end of a rejected
+ * call.
  */
 function explained(start: Configuration, limits: Limits, place: number): Configuration[] {
   const found = [start];
