@@ -20,12 +20,12 @@ export interface Service {
   namespaceOf(owner: { readonly tenant?: string | undefined }): string;
 }
 
-/** Maximum cached services, which is more than an app normally has. Evicted ones are recreated on demand. */
+/** Maximum number of cached services. An app normally has fewer. An evicted service is recreated on demand. */
 const MAX_KEPT = 32;
 
 /**
- * Services by serialized options. Requests can share a service even on edge runtimes, which don't let them share
- * connections, because its stores open connections per request.
+ * Services, keyed by their serialized options. Edge runtimes don't let requests share connections. Requests can still
+ * share a service there, because its stores open separate connections for each request.
  */
 const services = /* @__PURE__ */ new BoundedMap<string, Service>(MAX_KEPT);
 /** Keyed by options object, to avoid serializing the options on every request. */

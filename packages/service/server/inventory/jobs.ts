@@ -33,7 +33,7 @@ export interface AllJobs {
 }
 
 export type SeenJob = StuckBody["jobs"]["worst"][number] & {
-  /** For infrequent jobs only: when to reread the job, because it will be overdue by then unless it has run. */
+  /** When to reread the job, which is when it becomes overdue if it hasn't run. Only set for infrequent jobs. */
   readonly checkAt?: number | undefined;
 };
 
@@ -106,8 +106,9 @@ async function readAll(
     gone.push(...part.filter((name) => !there.has(name)));
   }
   const { service, tenant } = context;
-  // Keep a tenant that has jobs in the tenant list, even while it's idle. The scan normally does this, but on a quorum
-  // it covers only the nodes, which don't store jobs. If this write fails, the next read retries it.
+  // A tenant that has jobs must stay in the tenant list, even while it's idle. Normally the scan keeps it there. On a
+  // quorum, though, the scan covers only the nodes, which don't store jobs. If this write fails, the next read retries
+  // it.
   const keepsTenant = service.nodes && tenant !== undefined && jobs.length > 0;
   await Promise.all([
     list.remove(gone.slice(0, JOBS_PER_REQUEST), "0", timeLimits()),
@@ -136,7 +137,8 @@ function summarize(found: FoundJob): SeenJob {
   const latest = found.runs.find((run) => run.state !== "skipped") ?? found.runs[0];
   const isRare = nextAt !== null && nextAt.getTime() - (latest?.startedAt ?? 0) > RARE_MS;
   const overdueMs = allowedDelayMs(found) + 1000;
-  // Find the next scheduled time as of `overdueMs` ago. That includes a time that just passed but isn't overdue yet.
+  // Find the first scheduled time after `now - overdueMs`. Looking back this far catches a scheduled time that just
+  // passed but isn't overdue yet.
   const dueAt = jobStatus({ ...found, now: found.now - overdueMs }).nextAt?.getTime();
   return {
     job,
@@ -154,8 +156,8 @@ function summarize(found: FoundJob): SeenJob {
 }
 
 /**
- * Checks `error` instead of `state`, because `jobStatus` treats a job as failed until it succeeds, regardless of its
- * latest run's state.
+ * Whether the job has failed. Checks `error` instead of `state`, because `state` only describes the latest run.
+ * `jobStatus` treats a job as failed until the job succeeds again.
  */
 export function hasFailed({ error }: SeenJob): boolean {
   return error !== null;

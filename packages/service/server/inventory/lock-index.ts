@@ -10,11 +10,11 @@ import { inParts } from "../lists.ts";
  */
 
 export const MAX_LOCKS = 50_000;
-/** Minimum interval between an instance's writes for the same lock name or tenant activity. */
+/** An instance waits at least this long before it records the same lock name, or the same tenant's activity, again. */
 export const NOTE_EVERY_MS = 60_000;
 /**
- * How long a name stays indexed after a write. Writes are throttled, so the lock may be reacquired during this time
- * without another write.
+ * How long a name stays in the index after it's written, even if the lock looks unused. Writes are throttled, so the
+ * lock could be reacquired during this time without its name being written again.
  */
 const KEEP_NOTED_MS = 2 * NOTE_EVERY_MS;
 const TTL_MS = 31 * 86_400_000;
@@ -23,8 +23,9 @@ const NAMES_PER_COMMAND = 5000;
 const PLACEHOLDER = { member: "", score: Number.MAX_SAFE_INTEGER };
 
 /**
- * When this instance last wrote each lock name or tenant activity, used only to throttle writes. If the database loses
- * what was written, the scan finds the locks and tenants again. After a database flush, it does so immediately.
+ * When this instance last recorded each lock name and each tenant's activity. It's only used to throttle writes. If the
+ * database loses those writes, the scan finds the locks and tenants again. After a database flush, the scan runs
+ * immediately.
  */
 const notedAt = /* @__PURE__ */ mapPerService<number>(10_000);
 
@@ -63,7 +64,7 @@ export async function addFoundNames(context: TenantContext, names: readonly stri
   if (names.length > 0) await awaitReply(addNames(context, names, true));
 }
 
-/** @param at - The tenants' activity time. Ignored if a later one is stored. */
+/** @param at - When the tenants were last active. If a tenant already has a later time stored, it keeps that time. */
 export function addTenants({ service, db }: TenantContext, tenants: readonly string[], at: number) {
   const { tenants: key } = sharedKeys(service);
   const members = tenants.map((member) => ({ score: at, member })) as [Member];

@@ -10,7 +10,10 @@ import { MAX_LOCKS, pruneIndex, readIndex } from "./lock-index.ts";
 import { advanceScan, SCAN_PACE, type Scan } from "./scan.ts";
 import type { SeenLock } from "./seen-lock.ts";
 
-/** All of a tenant's locks. One page from the database isn't enough, because it may not include the longest queue. */
+/**
+ * All of a tenant's locks. Reading just one page of locks isn't enough, because the lock with the longest queue could
+ * be on another page.
+ */
 export interface AllLocks {
   readonly locks: readonly SeenLock[];
   readonly readAt: number;
@@ -30,8 +33,8 @@ const NAMES_PER_MGET = 1000;
 /** Quorum nodes are read with a script, and scripts must finish quickly. */
 const NAMES_PER_SCRIPT = 50;
 /**
- * How long to cache a result, per lock in it. Results with up to `FEW_LOCKS` locks aren't cached, so new locks appear
- * immediately.
+ * A result is cached for this long multiplied by its number of locks. Results with up to `FEW_LOCKS` locks aren't
+ * cached, so new locks appear immediately.
  */
 const FRESH_PER_LOCK_MS = 0.5;
 const FEW_LOCKS = 200;

@@ -1,7 +1,7 @@
 import type { InspectReply } from "@holdfast/sdk/commands";
 import type { SeenLock } from "./seen-lock.ts";
 
-/** How many of the longest queues to inspect. Each costs a few commands. */
+/** How many of the longest queues to inspect. Each inspection costs a few commands. */
 const MAX_LONGEST = 50;
 /**
  * A queue that isn't among the longest is inspected once its first waiter has waited this long, which is the minimum
@@ -16,8 +16,8 @@ const MAX_OLD = 500;
  */
 export function withLiveWaiters(lock: SeenLock, { waiters, waiting, serverNow }: InspectReply): SeenLock {
   const alive = waiters.filter(({ gone }) => !gone);
-  // If all inspected waiters are dead, assume the rest of the queue is alive. Use the last inspected waiter's join
-  // time, because those behind it have waited no longer.
+  // If all inspected waiters are dead, assume that the rest of the queue is alive. Use the last inspected waiter's join
+  // time, because the waiters behind it can't have joined any earlier.
   const first = alive[0] ?? (waiting > waiters.length ? waiters.at(-1) : undefined);
   const waitingSince = first && first.since + Date.now() - serverNow;
   return { ...lock, waiting, waitingSince, joinedAt: first?.since, gone: waiters.length - alive.length };

@@ -56,7 +56,7 @@ export interface Scan {
   readonly exact?: Found;
   /** When the latest complete pass started. Locks that SDKs acquired directly since then may be missing. */
   readonly scannedAt: number | undefined;
-  /** False if no pass has completed, or the last one is much older than `SCAN_PACE` would explain. */
+  /** False if no pass has completed, or if the last pass is much older than expected at the `SCAN_PACE` rate. */
   readonly complete: boolean;
   /** When the scan can take its next step. */
   readonly nextAt: number;
@@ -73,15 +73,15 @@ export async function advanceScan(context: TenantContext, pace: Pace, reserve: n
   const stored = readStored<Progress>(await awaitReply(db.redis.get(key)));
   let progress: Progress = stored ?? {};
   const isDue = () => nextStepAt(progress, pace) <= Date.now();
-  // Claim the next steps only if progress is stored. Without stored progress, the database may be small, and each
-  // caller scans a small database for itself.
+  // Claim the next steps only if there's stored progress. If there's none, the database may be small. A small database
+  // needs no claim, because each caller scans it separately.
   if (stored && !(isDue() && db.hasRequests(reserve + 1) && (await claimSteps(context, stored))))
     return describe(stored, pace);
   const keys: string[][] = [];
   const until = Date.now() + MAX_MS;
   const nodeCount = db.lockStores.length;
-  // Reserve requests for reading the extra quorum nodes, but only after taking as many steps as there are nodes.
-  // Reserving them from the start would keep a large quorum from ever being scanned.
+  // Keep some of the request budget for reading the additional quorum nodes, but only after taking as many steps as
+  // there are nodes. If those requests were reserved from the start, a large quorum would never be scanned.
   const leftForNodes = () => (keys.length < nodeCount ? 0 : (nodeCount - 1) * REQUESTS_PER_NODE);
   while (isDue() && Date.now() < until && db.hasRequests(reserve + leftForNodes())) {
     const step = await takeStep(context, progress);

@@ -1,6 +1,6 @@
 import type { RecordedLock } from "@holdfast/sdk/commands";
 
-/** A lock, with times on this service's clock. `waitingSince` refers to the first live waiter. */
+/** A lock whose times use this service's clock. `waitingSince` is when the first live waiter joined the queue. */
 export type SeenLock = Omit<RecordedLock, "holder"> & {
   readonly gone?: number;
   /** `waitingSince` on the database's clock, which is stable across reads. */
@@ -9,7 +9,7 @@ export type SeenLock = Omit<RecordedLock, "holder"> & {
   readonly hasOldestHolder?: boolean;
   readonly holder:
     | (Omit<NonNullable<RecordedLock["holder"]>, "attempt" | "fence"> & {
-        /** The attempt ID, hashed only when needed because computing 10,000 hashes would be slow. */
+        /** The attempt ID. It's only hashed when needed, because hashing the IDs of 10,000 locks would be slow. */
         readonly attempt: string | undefined;
         readonly hash: string | undefined;
         /** Unknown on a quorum. */

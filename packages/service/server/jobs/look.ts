@@ -9,10 +9,11 @@ type Look = CronCommands["look"];
 /**
  * Reads the records for one job or `once` key.
  *
- * A result can be a customer's stored response, and this is the only way to reach one with `locks:read`. So if the
- * principal isn't allowed to read responses, it gets an outline of the response instead. A request for details
- * without results also gets the outline, so the dashboard can show what a retry would receive without loading the
- * response.
+ * A record's result can be a customer's stored response, and this function is the only way for a principal with
+ * `locks:read` to reach one. A principal that isn't allowed to read responses gets an outline of the response instead.
+ *
+ * A request for details without results also gets the outline. The dashboard uses it to show what a retry would
+ * receive, without loading the response.
  */
 export async function lookAs(
   principal: Principal,
@@ -24,7 +25,7 @@ export async function lookAs(
   if (key === undefined || !getsOutline) return commands.look(ask, timeLimits());
 
   const found = await commands.look({ ...ask, results: true }, timeLimits());
-  // Replace the result whatever the record's state, because it may still hold an earlier attempt's result.
+  // Replace the result regardless of the record's state, because the record may still hold an earlier attempt's result.
   const records = found.records.map((record) => {
     if (!record) return record;
     const outline = outlineOf(key, record.result);

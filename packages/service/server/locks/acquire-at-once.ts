@@ -52,8 +52,8 @@ export async function acquireAtOnce(
     });
   // On a quorum, an inQueue client retries with the same attempt, so the attempt must stay alive.
   const keepsAttempt = ["granted", "queued"].includes(reply.status) || (reply.status === "held" && inQueue);
-  // A failed quorum acquire can leave votes on some nodes. Cancel them unless the client knows the attempt ID, because
-  // then it may retry with that ID.
+  // A failed quorum acquire can leave votes on some nodes, so cancel them. If the client knows the attempt ID, keep
+  // them, because the client may retry with that ID.
   const leftVotes = reply.status === "held" && reply.unsettled === true && !isNamed(c, body);
   if (!keepsAttempt && (tries > 1 || leftVotes)) void cancelLater();
 

@@ -53,15 +53,15 @@ async function grant(c: ServiceContext, request: LockRequest, claim: Claim, wait
   const atOnce = waits ? undefined : await acquireAtOnce(c, request, claim, noted);
   const granted = atOnce ?? (await acquireWaiting(c, request, claim, noted));
   if (granted instanceof Response) return granted;
-  // Finish recording the caller before responding, so the holder can be looked up by watchers and by servers that
-  // verify a save.
+  // Finish recording the caller before responding. Watchers need that record to identify the holder, and so does a
+  // server that checks who holds the lock before it accepts a save.
   await noted;
 
   const { ttlMs } = body;
   const { rows, claim: owned, remainingMs, contendedMs: waitedMs, before = [] } = granted;
   if (remainingMs <= 0) throw ended(name, named);
-  // Refresh the caller record in two cases. After a wait, the database may have lost it. After a retry that returns an
-  // extended lease, the record has to last longer.
+  // Refresh the caller record in two cases. If the request waited, the database may have lost the record in the
+  // meantime. If a retry returned a lease that has been extended, the record has to last longer too.
   if ((!atOnce && waitedMs > 0) || remainingMs > ttlMs) await keepCaller(c, claim.attempt, remainingMs);
   if (before.length > 0) audit(c, { action: "lock-stolen", target: name });
 

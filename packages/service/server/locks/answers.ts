@@ -72,9 +72,9 @@ function blockedBy({ body }: LockRequest, name: string) {
 }
 
 /**
- * The error for an attempt whose lease has already ended. Normally, the client retried with an old attempt ID. If the
- * client sent no ID (`named` is false), the retry was the service's own, so the lease ended before the store's reply
- * arrived.
+ * The error for an attempt whose lease has already ended. This normally means that the client retried with an old
+ * attempt ID. If the client sent no ID (`named` is false), the service itself retried the store command, and the lease
+ * ended before the store's reply arrived.
  */
 export function ended(name: string, named: boolean): HoldfastError {
   const lock = JSON.stringify(name);

@@ -34,8 +34,8 @@ export function noteCaller(c: ServiceContext, attempt: string, { body, steals }:
 }
 
 /**
- * Extends the caller record for a user's lease, or recreates it if it's missing. Only the user who made the attempt can
- * recreate it, so a principal that adopts the lease isn't recorded as its user.
+ * Extends the caller record for a user's lease, or recreates the record if it's missing. Only the user who made the
+ * attempt can recreate it. Otherwise, another principal that adopted the lease would be recorded as the lease's user.
  */
 export function keepCaller(c: ServiceContext, attempt: string, remainingMs: number): Promise<void> {
   const { principal } = c.var;

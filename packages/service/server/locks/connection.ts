@@ -55,13 +55,16 @@ export function createRequestLocks(c: ServiceContext): Locks {
 
 export interface WaitingLocks {
   readonly locks: Locks;
-  /** The store's current time, once it has replied. Includes network latency, so it's never too early. */
+  /**
+   * Estimates the store's current time, or returns undefined if the store hasn't replied yet. The estimate includes
+   * network latency, so it's never behind the store's clock.
+   */
   storeTime(): number | undefined;
 }
 
 /**
- * Returns an SDK client for one wait on a caller's behalf. `waitMs` limits only the time in the queue, so a slow store
- * reply doesn't fail a short wait.
+ * Returns an SDK client that waits for a lock once, on a caller's behalf. `waitMs` limits only the time spent in the
+ * queue, so a slow reply from the store doesn't make a short wait fail.
  */
 export function createWaitingLocks(c: ServiceContext, owner: string, onEvent: EventListener): WaitingLocks {
   const { commands, subscribe } = connect(c);

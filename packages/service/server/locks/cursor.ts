@@ -3,8 +3,9 @@ import { base64url } from "jose";
 import { type Problem, unprocessable } from "../problem.ts";
 
 /**
- * Cursors for sorted lists. When sorting by name, the cursor is the page's last name, so the next page skips nothing if
- * earlier locks disappear. In other sort orders, locks change position anyway, so the cursor is an offset.
+ * Cursors for sorted lists. If the list is sorted by name, the cursor is the name of the page's last lock, so the next
+ * page skips nothing if earlier locks disappear. In other sort orders, locks change position anyway, so the cursor is
+ * an offset.
  */
 
 const AFTER = "after-";

@@ -158,9 +158,9 @@ export const extendAll: Handler<"extendAll"> = async (c, { body: { leases } }) =
 const MAX_FENCE_AHEAD_MS = 60_000;
 
 /**
- * Rejects a `minFence` too far in the future. A fencing token doubles as the start time of a hold, so tokens from the
- * future would make later holders' long holds look short. The error isn't a 422, because that would make clients retry
- * without `minFence`.
+ * Rejects a `minFence` that's too far in the future. A fencing token is also used as the start time of a hold. If later
+ * holders got future-dated tokens, their long holds would look short. The error isn't a 422, because a 422 makes
+ * clients retry without `minFence`.
  */
 async function checkMinFence(
   c: ServiceContext,
@@ -168,7 +168,8 @@ async function checkMinFence(
 ): Promise<void> {
   const highest = Math.max(...leases.map(({ minFence = 0 }) => minFence));
   if (highest <= (Date.now() + MAX_FENCE_AHEAD_MS) * 1000) return;
-  // Allow a token that a holder already has. The database issues future tokens if its clock is ahead or was set back.
+  // Allow a token that a holder already has. Fencing tokens can be future-dated if the database's clock is ahead or was
+  // set back.
   const { commands } = storeConnection(
     batchedLockStore(tenantContext(c)),
     c.var.service.namespaceOf(c.var.principal),

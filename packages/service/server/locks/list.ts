@@ -11,7 +11,7 @@ import { isAfterName, wrongCursor } from "./cursor.ts";
 import { toInspectionBodies } from "./inspecting.ts";
 import { isSorted, sortedLocks } from "./sorted-list.ts";
 
-/** Requests reserved per database for one more scan and for reading the locks. */
+/** How many requests each database needs to run one more scan and then read the locks. */
 const RESERVED_REQUESTS = 4;
 const MAX_SCANNING_MS = 2000;
 const MAX_KEYS_PER_SCAN = 10_000;
@@ -41,8 +41,8 @@ export const list: Handler<"list"> = async (c, { query }) => {
   const { service, principal } = c.var;
   const allowed = narrowest([...principal.prefixes, ...(principal.names ?? [])], prefix);
   if (allowed === undefined) return c.json({ locks: [], asOf: Date.now() } satisfies LockPageBody, 200);
-  // Reject cursors from a different kind of listing: one sorted by name, or a multi-node one when there's only a single
-  // database. Only multi-node cursors contain a dot.
+  // Reject a cursor from a different kind of list. That's either a cursor from a list sorted by name, or a multi-node
+  // cursor when the service has only one database. Only multi-node cursors contain a dot.
   if (isAfterName(cursor) || (cursor.includes(".") && !service.nodes)) throw wrongCursor();
   const page = await scanPage(context, allowed, cursor, limit);
   const names = page.names.filter((name) => mayName(principal, name));

@@ -87,8 +87,8 @@ function toTarget(name: string, { kind, permits = 1, weight = 1 }: AcquireBody):
 }
 
 /**
- * These terms must be identical in all of an attempt's requests, because the store finds its queue entry by string
- * match.
+ * Returns the attempt's terms. They must be identical in every request for the attempt, because the store finds the
+ * attempt's queue entry by comparing strings.
  */
 export function acquireFields(body: AcquireBody | AcquireAllBody): AttemptTerms {
   const { ttlMs, metadata, lockDelayMs, claimMs } = body;

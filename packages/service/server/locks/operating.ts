@@ -11,7 +11,10 @@ import { tenantContext } from "../instance/tenant.ts";
 import { callName } from "./claim.ts";
 import { connect, readHolders } from "./connection.ts";
 
-/** Force-releasing this many holders or more records one event that names none of them, instead of one each. */
+/**
+ * A force release normally records one event per holder. With this many holders or more, it records a single event that
+ * doesn't name them.
+ */
 const MAX_NAMED = 100;
 
 export const breakLock: Handler<"break"> = async (

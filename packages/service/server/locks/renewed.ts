@@ -28,7 +28,7 @@ export async function noteRenewals(c: ServiceContext, leases: readonly Extended[
 }
 
 /**
- * How often routine renewals record usage, which is just often enough to keep the tenant active. Each time usage is
- * recorded, alerts reread everything.
+ * How often routine renewals record usage. This is just often enough to keep the tenant active, because alerts reread
+ * everything each time usage is recorded.
  */
 const ROUTINE_NOTE_EVERY_MS = 3_600_000;

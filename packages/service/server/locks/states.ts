@@ -76,8 +76,9 @@ async function findDetails(context: TenantContext, locks: readonly SeenLock[], c
 }
 
 /**
- * Whether a holder may be a user whose caller record is missing. If so, the caller records must be read again, because
- * the next renewal restores the missing one without changing the lock's version.
+ * Whether a holder may be a user whose caller record is missing. If so, the cached caller records can't be reused. The
+ * holder's next renewal restores the missing record, but doesn't change the lock's version, so the cache wouldn't
+ * notice.
  */
 function mayGetUser(
   { service }: TenantContext,

@@ -19,7 +19,10 @@ export const READ_EVERY_MS = 15_000;
 const PACE_MS = 200;
 /** Streams end after this long so revoked keys lose access. Clients then reconnect. */
 export const LIFETIME_MS = 600_000;
-/** A free Worker can make 50 outgoing requests, so on Workers, another read needs this many left in the budget. */
+/**
+ * On Workers, the stream ends when fewer than this many requests remain in its budget, because a free-plan Worker can
+ * make only 50 outgoing requests.
+ */
 const REQUESTS_PER_READ = 10;
 
 /** `POST /v1/watch/once` */

@@ -20,7 +20,10 @@ export interface OpenTelemetryOptions {
 
 /** Bucket boundaries in seconds, from the OpenTelemetry HTTP semantic conventions. */
 const SECONDS = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10, 25];
-/** The methods in the conventions. Clients can invent others, and each would create a new series. */
+/**
+ * The HTTP methods that the OpenTelemetry conventions list. Others are recorded as `_OTHER`, because clients can invent
+ * methods, and each one would create a new metric series.
+ */
 const METHODS = ["CONNECT", "DELETE", "GET", "HEAD", "OPTIONS", "PATCH", "POST", "PUT", "QUERY", "TRACE"];
 /** The `sampled` and `random` flags, the only ones defined in W3C Trace Context Level 2. */
 const KNOWN_FLAGS = 0b11;

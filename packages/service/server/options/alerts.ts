@@ -37,7 +37,7 @@ export interface AlertWebhook {
   readonly kind?: "slack" | "signed";
   /**
    * The secret for `signed`: `whsec_` followed by 24 to 64 random bytes in base64, per Standard Webhooks. Any other
-   * string of at least 24 characters also works, but receivers that always decode secrets need it base64-encoded.
+   * string of at least 24 characters also works. If a receiver always decodes secrets, give it that string in base64.
    */
   readonly secret?: string;
 }
@@ -98,8 +98,8 @@ function wrongWith({ url: text, kind = "signed", secret }: AlertWebhook, allowIn
 const PREFIX = "whsec_";
 
 /**
- * Returns a secret's HMAC keys. Standard Webhooks always base64-decodes the secret, but earlier versions of this
- * service didn't decode secrets that lack the `whsec_` prefix, so such a secret can yield two keys.
+ * Returns a secret's HMAC keys. A secret without the `whsec_` prefix can have two: its raw bytes, which earlier
+ * versions of this service used, and its base64-decoded bytes, which Standard Webhooks always uses.
  */
 export function signingKeys(secret: string): Uint8Array<ArrayBuffer>[] {
   const encoded = secret.startsWith(PREFIX) ? secret.slice(PREFIX.length) : secret;

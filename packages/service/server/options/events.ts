@@ -72,8 +72,8 @@ export interface TroubleEvent extends Partial<Omit<RequestInfo, "at">>, Failed {
 }
 
 /**
- * Whether to skip logging the request, because a `refused` or `trouble` event is logged with the reason instead. This
- * also matches `stopping`, which emits neither event.
+ * Whether to skip logging a `request` event because a `refused` or `trouble` event already logs the request and the
+ * reason. Requests that fail with `stopping` are skipped too, even though they emit neither of those events.
  */
 const isExplained = ({ status, code }: { status: number; code?: string | undefined }) =>
   code !== undefined && (status >= 500 || ["unauthorized", "forbidden", "rate-limited"].includes(code));

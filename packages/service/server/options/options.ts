@@ -15,7 +15,7 @@ export interface LockServiceOptions {
    */
   readonly redis: { readonly url: string | undefined; readonly token: string | undefined };
   /**
-   * 3 to 9 independent Upstash REST databases that store the locks, so locks survive losing a minority of them. Only
+   * 3 to 9 independent Upstash REST databases that store the locks. Locks survive if a minority of them fail. Only
    * exclusive locks are supported. Accounts, history, and jobs stay in `redis`. By default, locks are stored in
    * `redis`.
    */
@@ -58,7 +58,7 @@ export interface LockServiceOptions {
    */
   readonly alerts?: AlertsOptions;
   /**
-   * Signals a graceful shutdown. Once aborted, requests waiting for a lock immediately return 503 so clients can retry
+   * Abort this to shut down gracefully. Requests waiting for a lock then immediately return 503 so clients can retry
    * elsewhere, and `/healthz` returns 503.
    */
   readonly stopping?: AbortSignal;
@@ -68,7 +68,7 @@ export interface LockServiceOptions {
 
 /** Validated options. */
 export interface CheckedOptions extends Omit<LockServiceOptions, "jwt" | "history"> {
-  /** Uses the default limits when history is disabled, because it may have been enabled before. */
+  /** Has the default limits if history is disabled, because earlier events may still exist. */
   readonly history: Required<HistoryOptions>;
   readonly hasHistory: boolean;
   readonly namespace: string;
@@ -180,6 +180,6 @@ export interface Principal {
   readonly rateLimit?: { readonly requests: number; readonly windowMs: number } | undefined;
   /** The JWT's `sub` claim. */
   readonly user?: string | undefined;
-  /** When the API key or JWT expires, in ms since the epoch. Keys and streams it creates can't outlive it. */
+  /** When the API key or JWT expires, in ms since the epoch. The caller's new keys and streams expire by then. */
   readonly expiresAt?: number | undefined;
 }
