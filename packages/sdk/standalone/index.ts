@@ -1,5 +1,6 @@
-// Built into one module and one declaration file for users to copy. Deno can't install a package from a file, and
-// Supabase only deploys files that a function imports. Nothing here may depend on a library, even for types.
+// This entry point is built into one module and one declaration file, which users copy into their projects. They need a
+// copy because Deno can't install a package from a file, and Supabase deploys only the files that a function imports.
+// Nothing here may depend on a library, even for types.
 
 export * from "../core/index.ts";
 export * from "../cron/index.ts";

@@ -100,7 +100,7 @@ export function chunk<T>(all: readonly T[], size: number): readonly T[][] {
   return Array.from({ length: Math.ceil(all.length / size) }, (_, i) => all.slice(i * size, (i + 1) * size));
 }
 
-/** After a lock is last held, the database retains it for at least this long. */
+/** The database remembers a lock for at least this long after the lock was last held. */
 const LOCK_RETENTION_MS = 60_000;
 
 /** Tasks in request order. */
@@ -129,7 +129,8 @@ export async function inspectLocks(
 
 /**
  * Returns runs that are recorded as running but no longer hold their lock. A killed process records no outcome, so its
- * run could appear active for `lockAtMostForMs`, but its lock expires much sooner.
+ * run could appear active for `lockAtMostForMs`. Checking the lock detects this much sooner, because the lease expires
+ * first.
  */
 async function endedRuns(
   store: Store,

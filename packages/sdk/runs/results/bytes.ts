@@ -7,7 +7,10 @@ export function nodeBuffer():
 
 export type Bytes = ArrayBuffer | ArrayBufferView;
 
-/** Stays within the function argument limit. A multiple of 3, so only the last part is padded. */
+/**
+ * Small enough to pass each byte as an argument to `String.fromCharCode`. It's a multiple of 3, so only the last part
+ * gets base64 padding.
+ */
 const BYTES_PER_PART = 3 * 4096;
 
 export function toBase64(value: Bytes): string {

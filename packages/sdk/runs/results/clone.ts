@@ -1,6 +1,6 @@
 /**
- * Some Node versions cancel a body when the original request or response, or its clone, is garbage-collected, even if a
- * new response now uses that body. This map keeps the original and its clones alive as long as the body.
+ * Keeps a request or response, and its clones, alive for as long as its body is. Some Node versions cancel the body
+ * when the original or a clone is garbage-collected, even if a new response is still using that body.
  */
 const owners = /* @__PURE__ */ new WeakMap<object, readonly object[]>();
 

@@ -31,8 +31,8 @@ export class ThrownSuccess {
 const NOT_FOUND = 404;
 const NEXT_REDIRECT = /^NEXT_REDIRECT;\w+;(.*);(3\d\d);$/s;
 /**
- * The `notFound()` digests in Next.js 15+ and earlier versions. `unauthorized()` and `forbidden()` are excluded because
- * they mean nothing was done.
+ * The digests that `notFound()` throws: the first in Next.js 15+, the second in earlier versions. `unauthorized()` and
+ * `forbidden()` are excluded because they mean nothing was done.
  */
 const NEXT_NOT_FOUND: readonly unknown[] = ["NEXT_HTTP_ERROR_FALLBACK;404", "NEXT_NOT_FOUND"];
 /** Set by React Router's `redirectDocument()` and `replace()`. Other headers, such as cookies, aren't stored. */
@@ -57,7 +57,7 @@ function describeResponse(thrown: { type?: unknown; init?: ResponseInit | null }
   // React Router's `data(…, { status: 404 })`.
   if (thrown.type === "DataWithResponseInit" && thrown.init?.status === NOT_FOUND)
     return { form: "response", status: NOT_FOUND };
-  // A response with a URL came from `fetch`, so throwing it signals a failed request.
+  // A response with a URL came from `fetch`. Throwing one means that an outgoing request failed, so it isn't a success.
   if (!(thrown instanceof Response) || thrown.url !== "") return undefined;
   const { status, headers } = thrown;
   const location = headers.get("location");
@@ -68,7 +68,10 @@ function describeResponse(thrown: { type?: unknown; init?: ResponseInit | null }
   return status === NOT_FOUND ? { form: "response", status } : undefined;
 }
 
-/** SvelteKit's classes don't extend Error and have exactly these fields. Their names don't survive minification. */
+/**
+ * Recognizes SvelteKit's thrown objects by shape, because minification changes their class names. They don't extend
+ * Error, and they have exactly the fields checked below.
+ */
 function describeSvelteKit(thrown: { status?: unknown; location?: unknown }): StoredThrow | undefined {
   if (thrown instanceof Error) return undefined;
   const { status, location } = thrown;

@@ -18,7 +18,8 @@ const MAYBE_NOT_EXPORTED =
 
 /** @throws HoldfastError `invalid-argument` unless it's a Durable Object binding. */
 export function checkBinding(binding: HoldfastBinding | undefined): asserts binding {
-  // Stubs and service bindings appear to have every method. Unlike class bindings, they have `fetch`.
+  // Checking `idFromName` isn't enough, because stubs and service bindings appear to have every method. They also have
+  // `fetch`, which a Durable Object binding doesn't.
   if (typeof binding?.idFromName === "function" && !("fetch" in binding)) return;
   const given = binding === undefined ? "undefined" : "something else";
   throw invalid(

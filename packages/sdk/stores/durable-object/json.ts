@@ -1,5 +1,6 @@
-// JSON encoding for rows and calls that preserves maps, `Infinity`, and `undefined` in arrays. Each becomes an object
-// with a `$` key. User objects that have this key are wrapped too, to avoid ambiguity.
+// Encodes rows and calls as JSON. Plain JSON loses maps, `Infinity`, and `undefined` array elements, so each of those
+// is encoded as an object with a `$` key. A user's object that already has a `$` key is wrapped too, so it isn't
+// mistaken for one of them.
 
 type Tagged =
   | { readonly $: "Map" | "Object"; readonly entries: [string, unknown][] }
@@ -21,8 +22,8 @@ function tag(this: unknown, _key: string, value: unknown): unknown {
 }
 
 function untag(_key: string, value: unknown): unknown {
-  // When this reviver returns `undefined`, `JSON.parse` leaves a hole in the array. Spreading fills the holes, which
-  // `map` would otherwise skip.
+  // When this reviver returns `undefined`, `JSON.parse` leaves a hole in the array. A later `map` call would skip that
+  // element, so spread the array to fill its holes with `undefined`.
   if (Array.isArray(value)) return [...value];
   if (!isTagged(value)) return value;
   if (value.$ === "Map") return new Map(value.entries);

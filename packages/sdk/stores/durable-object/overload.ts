@@ -9,7 +9,10 @@ import type { HoldfastBinding } from "./platform.ts";
 
 const REST_MS = 1000;
 
-/** Sent even during overload. Otherwise, leases would be lost or stay held, or finished work would run again. */
+/**
+ * Commands that are sent even during an overload. Without them, leases would be lost or stay held, or finished work
+ * would run again.
+ */
 const HOLDERS_COMMANDS: readonly Call["command"][] = [
   "extend",
   "release",

@@ -4,9 +4,10 @@ import { decode, encode } from "./json.ts";
 // The protocol between a Worker and its Durable Object. A command POSTs a `Call` and receives an `Answer`. A
 // subscription is a WebSocket that relays messages verbatim from the channel named in the URL.
 //
-// The two sides can run different versions during a deployment, or if the class belongs to another Worker. Every
-// request and response therefore carries its version, and each side rejects newer ones. Increment the version if the
-// previous one would misinterpret a call or reply, and keep responding to older callers in their version.
+// The two sides can run different versions during a deployment, or if the Durable Object class belongs to another
+// Worker. Every request and response therefore includes its protocol version, and each side rejects versions newer than
+// its own. Increment the version if older code would misinterpret a call or reply. Keep responding to older callers in
+// the version that they use.
 
 export const PROTOCOL_VERSION = 1;
 export const VERSION_HEADER = "holdfast-protocol";

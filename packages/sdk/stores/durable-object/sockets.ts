@@ -15,7 +15,7 @@ export function acceptSubscriber(state: ObjectState, channel: string): Response 
   return new Response(null, { status: 101, headers: versionHeaders(), webSocket: theirs } as ResponseInit);
 }
 
-/** Buffers one command's messages until `flush`, because the changes they announce might not be saved. */
+/** Buffers one command's messages until `flush`, so that no message announces a change that doesn't get saved. */
 export function commandChannels(state: ObjectState): Database["channels"] & { flush(): void } {
   const messages: [channel: string, message: string][] = [];
   const findSubscribers = (channel: string) =>

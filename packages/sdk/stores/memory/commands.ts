@@ -108,7 +108,10 @@ function listKeys(step: Step, cursor: string, prefix: string, count: number): [s
   return [page.cursor, ...keys.filter((key) => key.startsWith(prefix))];
 }
 
-/** Free task locks are omitted from lists. Redis includes them because SCAN can't tell that they're free. */
+/**
+ * This store omits free task locks from lists. On Redis, lists include them, because SCAN can't tell that a lock is
+ * free.
+ */
 function isFreeTaskLock(step: Step, name: string): boolean {
   const lock = isTaskLock(name) ? findLock(step, name) : undefined;
   return lock !== undefined && lock.holders.length + lock.waiters.length === 0;

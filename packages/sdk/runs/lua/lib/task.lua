@@ -30,7 +30,8 @@ local TASK_FIELDS = {
   Hash.number('round', 'round', 0),
   -- The call that started the latest attempt while acquiring its lock. See `Task.encode_begun_by`.
   Hash.text('begun_by', 'call'),
-  -- Jobs only: recent calls that gave up, or started an attempt while acquiring the lock (calls.lua).
+  -- Jobs only: recent calls that either gave up or started an attempt in the request that acquired the lock
+  -- (calls.lua).
   Hash.text('calls', 'calls'),
   -- `once` only: recent calls that cleared the key (forget.lua).
   Hash.text('forgotten_by', 'forgotten'),
@@ -44,17 +45,19 @@ local TASK_FIELDS = {
   Hash.number('deadline', 'lasts'),
   -- Which lock the attempt holds: "job" or "task".
   Hash.text('lock', 'lock'),
-  -- The latest scheduled time that the job had already started when this task began, or "".
+  -- The latest scheduled time for which the job had started a run before this task began, or "".
   Hash.text('previous_time', 'before'),
   -- Jobs only: the scheduled time, falling back to the latest attempt's start time.
   Hash.number('counts_for', 'due'),
-  -- Jobs only: the longest keepForMs of any attempt. A manual run may not know the job's setting.
+  -- Jobs only: the longest keepForMs of any attempt. A manual run may not know the job's keepForMs, and must
+  -- not shorten how long the record is kept.
   Hash.number('longest_keep_ms', 'keep', 0),
   -- 1 if an earlier attempt was interrupted.
   Hash.number('interrupted', 'interrupted', 0),
   Hash.text('fingerprint', 'print'),
-  -- The result as JSON, the types of its non-JSON values, and 1 if it could be stored. After `once` fails,
-  -- the result describes the error.
+  -- `result` is the result as JSON, and `result_types` lists the types of its non-JSON values.
+  -- `result_stored` is 1 if the result could be stored. After a `once` attempt fails, `result` holds the
+  -- error's details.
   Hash.text('result', 'result'),
   Hash.text('result_types', 'types'),
   Hash.number('result_stored', 'kept'),
@@ -112,8 +115,9 @@ function Task.is_later_attempt(one, other)
   return one.fence > other.fence
 end
 
--- Returns the value for `begun_by`. An attempt that acquires its lock in a separate request doesn't update
--- that field. The value includes the fencing token so that it stops matching after any later attempt.
+-- Returns the value for `begun_by`: the call ID plus the fencing token. The token makes the value stop
+-- matching once a later attempt starts. That's needed because a later attempt doesn't overwrite `begun_by`
+-- if it acquires its lock in a separate request.
 function Task.encode_begun_by(call_id, fence)
   return call_id .. ' ' .. Form.digits(fence)
 end
@@ -187,8 +191,8 @@ end
 --   "new"       record it, even if the attempt's start request is delayed or lost
 function Task.classify_outcome(task, outcome)
   if Task.is_later_attempt(task, outcome) then
-    -- The task has a later round under the same lease. A success is never retried, so that round must come
-    -- from forget.lua or reopen.lua, not from another attempt.
+    -- If this attempt succeeded and the task has a later round under the same lease, that round can't be
+    -- another attempt, because a success is never retried. It must come from forget.lua or reopen.lua.
     if outcome.state == 'succeeded' and task.fence == outcome.fence then return 'ignored' end
     return 'stale'
   end
@@ -243,7 +247,8 @@ function Task.without_latest_attempt(task)
   return 'failed', attempts
 end
 
--- Records that an attempt never ran. Keeps its token and round so a delayed start is rejected as stale.
+-- Records that an attempt never ran. Keeps the attempt's fencing token and round, so that its start request
+-- is rejected as stale if it arrives late.
 function Task.record_withdrawal(task, attempt, ttl_ms)
   local state, attempts = task.state or 'idle', task.attempts
   if Task.is_same_attempt(attempt, task) then

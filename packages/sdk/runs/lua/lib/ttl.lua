@@ -5,7 +5,7 @@ local Reply = require('locks.reply')
 
 local Ttl = {}
 
--- Added to the minimum TTL so scripts don't have to extend it every time.
+-- Extra time added to the TTL that a key needs, so that scripts don't have to extend the TTL on every call.
 Ttl.SPARE_MS = 900000
 
 -- What PTTL returns for a missing key.

@@ -29,7 +29,8 @@ const SECTIONS: Readonly<Record<TableName, number>> = {
 };
 
 export function addressOf(table: TableName, key: string): number {
-  // A `once` task changes when its lock is acquired and released, so they share a record.
+  // Store a `once` task in the same record as its lock. The task changes when the lock is acquired and released, so one
+  // write covers both.
   const name = table === "tasks" ? taskLock(parseTaskKey(key)) : key;
   const hash = Number.parseInt(digest(name).slice(0, 12), 16) % HASHES;
   return sectionOf(table).start + hash * MAX_PARTS;

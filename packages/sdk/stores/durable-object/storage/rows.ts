@@ -65,12 +65,14 @@ export function writeRecord(
 
 /**
  * Returns a SQL condition that matches finished tasks: rows that contain a task's entire record, with no holders or
- * waiters. These records stay among the lock records for days, so listing has to skip them. An index would add writes
- * to every call, so SQLite matches the row's text instead, which is much faster than decoding it.
+ * waiters. These records stay among the lock records for days, so a lock listing has to skip them. An index would add
+ * writes to every call. Instead, SQLite matches patterns against each row's text, which is much faster than decoding
+ * the row.
  *
- * User input can't cause a false match. Each pattern has a quote between a letter and a colon, which only occurs at the
- * end of a field name, because a quote inside a string is escaped. In the tasks section, all user input is stored as
- * strings. That isn't true of other sections, where users can choose field names, such as in run metadata.
+ * User input can't cause a false match. Each pattern contains a letter, a quote, and a colon in that order. That
+ * sequence occurs only at the end of a field name, because a quote inside a string is escaped. In the tasks section,
+ * all user input is stored as strings. That isn't true of other sections, where users can choose field names, such as
+ * in run metadata.
  *
  * In a pattern, `[[]` matches `[`.
  */

@@ -3,13 +3,18 @@ import type { Storage } from "../platform.ts";
 import { MAX_PARTS } from "./addresses.ts";
 import { deleteRecord, listExpiries } from "./rows.ts";
 
-// Commands ignore expired data, so the alarm only frees storage. It scans all rows because a read costs a thousandth of
-// a write, and an expiration index would add writes to every command. Setting the alarm is also a write, so commands
-// leave an existing alarm alone.
+// An alarm periodically deletes expired records. This only frees storage, because commands already ignore expired data.
+//
+// Each sweep scans all rows instead of using an expiration index. An index would add writes to every command, and a
+// write costs a thousand times as much as a read. Setting the alarm is also a write, so commands leave an existing
+// alarm alone.
 
-/** A sweep reads each row once. At four sweeps a day, the free plan's read quota covers a million rows. */
+/**
+ * The minimum time between sweeps. A sweep reads each row once, so at four sweeps a day, the free plan's read quota
+ * covers a million rows.
+ */
 const MIN_PAUSE_MS = 6 * HOUR_MS;
-/** Limits the pause, because new rows may expire long before those the last sweep saw. */
+/** The maximum time between sweeps. Rows written after a sweep may expire long before any row that the sweep saw. */
 const MAX_PAUSE_MS = DAY_MS;
 /** Commands are blocked while a batch is swept. */
 const BATCH_RECORDS = 1000;
@@ -30,8 +35,8 @@ export async function sweep(storage: Storage, now: number): Promise<void> {
       start = address + MAX_PARTS;
     }
     hasMore = records.length === BATCH_RECORDS;
-    // Let commands run between batches. The alarm appears unset while it's running, so any command that writes in the
-    // meantime will schedule the next sweep.
+    // Let commands run between batches. While the alarm handler is running, `getAlarm()` reports no alarm, so any
+    // command that writes in the meantime will schedule the next sweep.
     await storage.sync();
   }
   if (Number.isFinite(firstExpiry))

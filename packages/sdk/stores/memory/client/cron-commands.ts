@@ -18,8 +18,8 @@ export function cronCommands(
 
   async function hasLostLease({ lock, fence, ageMs }: RunningAttempt, options: RunOptions): Promise<boolean> {
     const { kind = "unused", holders } = await (locks?.inspect(lock) ?? send("inspect", [lock, 1], options));
-    // A store retains a lock for a minute after it was held. If it doesn't know the lock of an attempt that started
-    // within that minute, the lock may be in another store, so don't treat the lease as lost.
+    // A store remembers a lock for a minute after it was last held. If the attempt started within the last minute and
+    // this store doesn't know its lock, the lock may be in another store. Don't treat that lease as lost.
     if (kind === "unused" && ageMs <= KEEP_MS) return false;
     return holders.every((holder) => holder.fence !== fence);
   }

@@ -2,8 +2,8 @@ import type { RunOptions, Script, Store } from "../../../core/store/store.ts";
 import type { Call, Commands } from "../commands.ts";
 import type { Step } from "../database/database.ts";
 
-// Every command goes through the store's `run` as a script carrying a call instead of Lua. This lets a wrapper
-// (`{ ...store, run }`) count, delay, duplicate, or fail requests, as with any other store.
+// Every command is sent through the store's `run` method, as a script object that holds a `Call` instead of Lua. As
+// with any other store, a wrapper (`{ ...store, run }`) can then count, delay, duplicate, or fail requests.
 
 export interface CallScript extends Script {
   readonly call: Call;
