@@ -30,7 +30,10 @@ export interface IsFirstOptions extends StoreOption {
 }
 
 const KNOWN = ["forMs", ...STORE_OPTION, "namespace", "signal"];
-/** A Worker can send only 50 requests. The last retry leaves 500 ms of the 5-second deadline for its response. */
+/**
+ * Limits retries, because a Worker can send only 50 requests. The last retry is sent 500 ms before the 5-second
+ * deadline, which leaves time for its response.
+ */
 const SPREAD = { tries: 8, overMs: 4500 };
 
 /**

@@ -10,8 +10,8 @@ import { INTERRUPTED, type Kept, type StoredResponse, withheld } from "./stored-
 // interrupted. Only this process could release the key, and it does so only in `settle`.
 
 export function commit(hold: Hold): void {
-  // `hold` may belong to an inner wrapper that has already responded, because a request keeps exposing its latest
-  // wrapper's run. In that case, the call came from outer code, so commit the nearest outer run that hasn't ended.
+  // A request keeps exposing its latest wrapper's run, so `hold` may belong to an inner wrapper that has already
+  // responded. In that case, outer code made this call, so commit the nearest outer run that hasn't ended.
   const running = withOuter(hold.outer).find(({ ending }) => !ending);
   if (running && (hold.ending || hold.isAnswered())) commit(running);
   else checkCommit(hold);
@@ -26,7 +26,8 @@ function checkCommit(hold: Hold): void {
       "commit() can't protect a request that goes to multiple handlers, each with its own wrapper. Wrap the " +
         "handler that calls them, and call commit() there.",
     );
-  // Ignore `hold.joined` here. After a crash, the retry reaches this wrapper before any inner wrapper that joined it.
+  // Leave out the `remember` functions in `hold.joined`. They belong to inner wrappers, and after a crash, the retry
+  // reaches this wrapper before any of them.
   if (repeatsAfterCutOff(strictestOf(hold.remembers)))
     throw invalid(
       'commit() prevents reruns, but your "remember" option returns false for a 500, which allows a rerun after a ' +
@@ -65,8 +66,9 @@ function keptOf({ isCommitted, isSuperseded, run }: Hold, verdict: StoredOutcome
 }
 
 /**
- * Adds the fingerprint to the response, unless a corrected request must not reuse the key. Omitting it prevents that,
- * because every version allows a corrected request only if the stored response has a fingerprint.
+ * Adds the fingerprint to the response, which lets a corrected request reuse the key. If reuse must be prevented,
+ * leaves the fingerprint out. Every Holdfast version rejects a corrected request when the stored response has no
+ * fingerprint.
  */
 function toStored(
   { mayHaveWorked, ...response }: Kept,

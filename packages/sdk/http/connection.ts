@@ -22,8 +22,9 @@ export interface ConnectionOptions<Args extends readonly unknown[]> {
    */
   readonly namespace?: string;
   /**
-   * Keeps background work running after the response. Default: the `waitUntil` the platform passes to the handler, such
-   * as in a Worker's `ctx`, or Vercel's. If your framework hides `ctx`, pass `waitUntil` from `cloudflare:workers`.
+   * Keeps background work running after the response. Default: the platform's `waitUntil`, such as a Worker's
+   * `ctx.waitUntil` or the one Vercel provides. If your framework hides `ctx`, pass `waitUntil` from
+   * `cloudflare:workers`.
    */
   readonly waitUntil?: WaitUntil;
 }

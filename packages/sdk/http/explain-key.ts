@@ -27,7 +27,8 @@ export interface ReadableResult {
 }
 
 /**
- * After a crash, nothing is stored until the first retry. Its options are unknown here, so this covers both outcomes.
+ * After a crash, nothing is stored until the first retry. The result depends on that retry's options, which aren't
+ * known here, so this message describes both possibilities.
  */
 const CUT_OFF =
   'The request was interrupted, so its effects are unknown. A retry gets status 409 unless the "remember" option allows a rerun.';
@@ -41,8 +42,8 @@ export async function explainKey(
   let record: TaskRecord | null | undefined;
   const look: CronCommands["look"] = async (ask, options) => {
     let found = await commands.look(ask, options);
-    // The lock service includes an outline of the response even if results weren't requested. A database or legacy
-    // service doesn't, so request the full response.
+    // The lock service includes an outline of the response even if results weren't requested. Databases and legacy
+    // versions of the service don't, so in that case, request the full response.
     if (!ask.results && lacksResponse(key, found.records[0]))
       found = await commands.look({ ...ask, results: true }, options);
     [record] = found.records;

@@ -150,8 +150,8 @@ function onceClients<Args extends readonly unknown[]>(
   return (args) => {
     const client = once(...args);
     if (typeof client === "function") return client;
-    // The user passed `{ once }` instead of `{ once: () => once }`, so `client` is a promise from calling `once`
-    // itself. Catch its rejection, which would otherwise crash the process.
+    // The user passed `{ once }` instead of `{ once: () => once }`. So the call above ran the `once` client itself, and
+    // `client` is the promise it returned. Catch the rejection, which would otherwise crash the process.
     Promise.resolve(client).catch(() => {});
     throw mistake();
   };

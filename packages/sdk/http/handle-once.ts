@@ -22,7 +22,9 @@ import { briefly, withTimeout } from "./time-limit.ts";
 
 export interface Handler {
   readonly request: RequestHead;
-  /** Whether the request has a response. Before the handler starts, that means an upstream timeout responded. */
+  /**
+   * Whether the request already has a response. If it has one before the handler starts, an upstream timeout sent it.
+   */
   isAnswered?(): boolean;
   /** Called at most once, and only if the key is free. */
   start(run: IdempotentRun, rules: StoreRules, hold: Hold): Work;
@@ -39,7 +41,8 @@ export interface Work {
 }
 
 /**
- * The response to send, such as a replay. `answered` means the handler or a timeout produced one that can now be sent.
+ * Either a response to send, such as a replay, or `answered`. That value means the handler or a timeout produced a
+ * response that can now be sent.
  */
 export type Handled = Response | "answered";
 

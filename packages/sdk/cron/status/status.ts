@@ -23,7 +23,7 @@ export interface JobStatus {
   readonly state: "running" | "succeeded" | "failed" | "abandoned" | "missed" | null;
   /**
    * The latest error since the last success, even if later runs are in progress, missed, or abandoned. A crash with no
-   * other error is reported as "a run was cut off", so this is `null` if and only if the job hasn't failed since.
+   * other error is reported as "a run was cut off". It's `null` exactly when no run has failed since that success.
    */
   readonly error: string | null;
 }
@@ -81,7 +81,7 @@ function stateWithoutRuns({ runs, schedule, lastSucceededAt, lastFailedAt }: Job
   return lastSucceededAt === null ? null : "succeeded";
 }
 
-/** Returns the current schedule's first time not covered by a success. It may be in the future. */
+/** Returns the earliest time in the current schedule that no successful run covers. That time may be in the future. */
 function findUnmetTime(history: JobHistory, times: Schedule, dueAt: number | undefined): number | undefined {
   const { scheduledSince = null } = history;
   const first = scheduledSince === null ? undefined : times.atOrBefore(scheduledSince);

@@ -10,5 +10,6 @@
 local call_id, for_ms = ARGV[1], ARGV[2]
 
 if redis.call('SET', KEYS[1], call_id, 'NX', 'PX', for_ms) then return 1 end
--- The first call's reply may have been lost. If its retry got 0, nobody would do the work.
+-- If the key holds this call's ID, this is a retry of the first call, whose reply was lost. Return 1 again,
+-- or nobody would do the work.
 return redis.call('GET', KEYS[1]) == call_id and 1 or 0

@@ -20,11 +20,11 @@ const SKIPS: readonly unknown[] = ["route", "router"];
  * in memory. If the handler fails, your error handler's response is stored. Only errors from the http-errors package
  * can release the key through their status.
  *
- * The handler receives a response proxy, which distinguishes its own rejections from an upstream timeout's. If the
- * client disconnects, the handler can still finish the response, so a retry gets it.
+ * The handler gets a response proxy, so its rejections aren't confused with an upstream timeout. If the client
+ * disconnects, the handler can still finish the response, so a retry gets it.
  *
- * A 408 or 503 releases the key if it has Retry-After or the handler ends with it. Any other 408 or 503 could come from
- * a timeout, as could any sent after `next()`. After `idempotentRun(request).commit()`, nothing releases the key.
+ * A 408 or 503 releases the key if it has Retry-After or is the handler's last action. Any other 408 or 503 could come
+ * from a timeout, as could any sent after `next()`. After `idempotentRun(request).commit()`, nothing releases the key.
  *
  * @throws HoldfastError `invalid-argument` for invalid options.
  * @example

@@ -28,11 +28,12 @@ interface Reply {
  * responses bypass those hooks. If the handler fails, your error handler's response is stored. Only errors from
  * http-errors or `@fastify/error` can release the key through their status.
  *
- * The handler receives a reply proxy, which distinguishes its own rejections from an upstream timeout's. If the client
+ * The handler gets a reply proxy, so its rejections aren't confused with an upstream timeout. If the client
  * disconnects, the handler can still send the reply, so a retry gets it.
  *
- * A 408 or 503 releases the key if it has Retry-After or the handler ends with it. Any other 408 or 503 could come from
- * a timeout. A `handlerTimeout` response never releases the key. After `idempotentRun(request).commit()`, nothing does.
+ * A 408 or 503 releases the key if it has Retry-After or is the handler's last action. Any other 408 or 503 could come
+ * from a timeout. A `handlerTimeout` response never releases the key. After `idempotentRun(request).commit()`, nothing
+ * does.
  *
  * @throws HoldfastError `invalid-argument` for invalid options.
  * @example

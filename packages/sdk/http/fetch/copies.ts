@@ -3,8 +3,8 @@ import { cloneOf } from "../../runs/results/clone.ts";
 import { type Bytes, readUpTo } from "../bodies.ts";
 import { bodyTooLarge } from "../request.ts";
 
-// The handler gets the framework's original request, and the framework gets the handler's original response, so only
-// clones are read. `correctEncoding` is the one exception.
+// Holdfast reads only clones, so that the handler gets the framework's original request and the framework gets the
+// handler's original response. `correctEncoding` is the one exception.
 
 /** @throws Problem 413 if the body exceeds `maxBytes`; HoldfastError `invalid-argument` if it was already read. */
 export async function readBytes(request: Request, maxBytes: number): Promise<Bytes> {
@@ -17,7 +17,10 @@ export async function readBytes(request: Request, maxBytes: number): Promise<Byt
   throw bodyTooLarge(maxBytes);
 }
 
-/** Avoids `clone()`, which would let the reader load an unbounded body into memory. */
+/**
+ * Copies a request, up to `maxBytes`. With `clone()`, code that reads the copy could load a body of any size into
+ * memory.
+ */
 export async function copyRequest(request: Request, maxBytes: number): Promise<Request> {
   const { url, method, headers } = request;
   return new Request(url, { method, headers: [...headers], body: await readBytes(request, maxBytes) });

@@ -77,9 +77,13 @@ function responseForData(value: unknown): Response | undefined {
 /** Next's `unauthorized()` and `forbidden()`. */
 const NEXT_HTTP_ERROR = /^NEXT_HTTP_ERROR_FALLBACK;(\d+)$/;
 
-/** Frameworks let a handler respond by throwing. Returns `undefined` for any other error. */
+/**
+ * Some frameworks let a handler respond by throwing. Returns the response for such a thrown value, or `undefined` for
+ * any other error.
+ */
 function responseForThrown(thrown: unknown): Response | undefined {
-  // A response with a URL came from `fetch`, so throwing it signals a failed request.
+  // A response with a URL came from `fetch`. A handler that throws one is reporting that its own request failed, not
+  // responding.
   if (isResponse(thrown)) return thrown.url === "" ? thrown : undefined;
   const forData = responseForData(thrown);
   if (forData) return forData;

@@ -150,8 +150,8 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
     throw refusalBeforeHandler(problemFor(error, "held"));
   }
   const { answeredEarly, ended, returned } = handling;
-  // Releases the lock when the work ends, for a response that isn't sent under the lock. If the end can't be observed,
-  // the lock is held for `maxHoldMs`.
+  // Used when the handler's response isn't sent under the lock. Releases the lock when the work ends. If there's no way
+  // to tell when it ends, the lock is held for `maxHoldMs`.
   async function releaseAfterUnsent(): Promise<void> {
     const { mayStillRun, isResponseHidden, ownResponse } = await ended;
     if (mayStillRun || isResponseHidden) return;
@@ -165,7 +165,8 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
    */
   async function releaseAfterSent(): Promise<void> {
     const { ownResponse } = await ended;
-    // Release on `unknown` too. Middleware that took the handler's body forwarded it in the response that was sent.
+    // Release on `unknown` too. It means that middleware took the handler's body and forwarded it in the response,
+    // which has now been sent.
     if ((await discardBody(ownResponse, actualLossSignal(lease))) !== "cancelled") await release();
   }
   const end = await withTimeout(timeoutMs, Promise.race([answeredEarly, ended])).catch((error: unknown) => {
@@ -178,8 +179,8 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
     void releaseAfterUnsent();
     return returned;
   }
-  // The response can't be sent under the lock in these cases. `c.res` may already be taken because Hono sends the
-  // handler's response immediately if an upstream timeout returns after the handler.
+  // In these cases, the response can't be sent under the lock. The last case happens when an upstream timeout returns
+  // after the handler: Hono sends the handler's response immediately, so `c.res` is already taken.
   if (end.hasRejected || end.mayStillRun || isTaken(c.res)) {
     await briefly(releaseAfterUnsent());
     return returned;

@@ -1,8 +1,8 @@
 import { withResolvers } from "../../../runs/with-resolvers.ts";
 import { type Bytes, discardRest } from "../../bodies.ts";
 
-// A response's producer is finished when the body ends. Canceling the body would hide that, because Hono's stream
-// callbacks keep running afterward. Unwanted bodies are therefore drained instead.
+// The end of a response's body shows that the code producing it has finished. A canceled body doesn't show that,
+// because Hono's stream callbacks keep running after a cancel. So unwanted bodies are drained instead of canceled.
 
 type Body = ReadableStream<Bytes>;
 

@@ -61,8 +61,8 @@ export function onPartOfStep({ req }: Context, listener: () => void): void {
 export function copyErrorResponse(response: Response): Response {
   if (isTaken(response)) return response;
   const copy = response.clone();
-  // Drain a clone of the copy, because the copy itself might never be read. Canceling one branch of a cloned body
-  // blocks until the other branch is read.
+  // The copy might never be read, so clone it and drain that clone. Canceling one branch of a cloned body would
+  // otherwise block until the other branch was read.
   copy
     .clone()
     .arrayBuffer()
@@ -70,7 +70,10 @@ export function copyErrorResponse(response: Response): Response {
   return copy;
 }
 
-/** Hono adds the previous response's headers to the next one, which would restore those that `partsToCopy` removed. */
+/**
+ * Sets `c.res` to the copy, without the encoding headers that `partsToCopy` removed. They have to be deleted again
+ * because Hono merges the previous response's headers into the new one.
+ */
 export function replaceWithCopy(c: Context, copy: Response): void {
   const removed = ENCODING_HEADERS.filter((name) => !copy.headers.has(name));
   c.res = copy;

@@ -36,11 +36,14 @@ export interface HandlingEnd {
   /** Whether `next()` rejected, meaning `c.res` isn't the response yet. */
   readonly hasRejected: boolean;
   /**
-   * Whether the handler may still be running. A combined step may contain both a timeout and the handler, so if that
-   * step throws an `HTTPException`, the timeout may have thrown it.
+   * Whether the handler may still be running. True if a combined step threw an `HTTPException`. Such a step may contain
+   * both a timeout and the handler, so the exception may have come from the timeout.
    */
   readonly mayStillRun: boolean;
-  /** Whether the handler has returned but its response is unknown. The body can then be tracked only if it's sent. */
+  /**
+   * Whether the handler has returned but its response is unknown. In that case, the end of the response's body can be
+   * observed only if that body is sent to the client.
+   */
   readonly isResponseHidden: boolean;
 }
 
@@ -58,8 +61,8 @@ export function startHandling(c: Context, next: Next): Handling {
   let isAnsweredEarly = false;
   let hasRejected = false;
 
-  // The innermost step starts out as the current one, which includes any code combined with this middleware, as by
-  // `every()`. If no step follows, that combined code is the handler.
+  // Until a later step starts, the current step is the innermost one. It includes any code that's combined with this
+  // middleware, for example with `every()`. If no step follows, that combined code is the handler.
   let innermost = observeLaterSteps(c, { open, isAnsweredEarly: () => isAnsweredEarly });
   const first = innermost;
 
@@ -68,7 +71,8 @@ export function startHandling(c: Context, next: Next): Handling {
     openCalls++;
     return () => {
       if (run?.thrown) errorsBehind.add(run.thrown.error);
-      // The request has no response yet, so any error in `c.error` can't have replaced one.
+      // The request has no response yet, so an error in `c.error` can't be one that replaced a response. Add it to the
+      // errors that `isReplaced` ignores.
       else if (run && !c.finalized) errorsBehind.add(c.error);
       closeCall();
     };
@@ -78,7 +82,8 @@ export function startHandling(c: Context, next: Next): Handling {
   function isReplaced(response: Response | undefined): boolean {
     // Also check `cause`, because Hono 5 wraps thrown values that aren't Errors.
     if (errorsBehind.has(c.error) || errorsBehind.has(c.error?.cause ?? c.error)) return false;
-    // An unknown error isn't proof, because a step may have assigned `c.error` itself. Check that the response changed.
+    // An unfamiliar error doesn't prove that the response was replaced, because a step may have assigned `c.error`
+    // itself. So also check that the response changed.
     return c.finalized && !(response && isSameResponse(response, c.res));
   }
 
@@ -101,8 +106,8 @@ export function startHandling(c: Context, next: Next): Handling {
     openCalls++;
     try {
       await next();
-      // No later step ran, so treat `c.res` as this step's response. Don't if this is the last step: the handler is
-      // then combined with this middleware, and `c.res` could be another middleware's response.
+      // If no later step ran, treat `c.res` as this step's response, unless this is the route's last step. In that
+      // case, the handler is combined with this middleware, and `c.res` could be another middleware's response.
       if (innermost === first && !first.isLast && c.finalized) recordResponse(c, first, c.res);
     } catch (error) {
       hasRejected = true;

@@ -76,7 +76,8 @@ function followHeaderCalls(c: Context, work: Work): void {
     const isLate = c.finalized || c.error !== errorBefore;
     if (isLate) work.lateCalls.push(args);
     else setHeader(work.early, ...args);
-    // `c.header()` copies `c.res`, which throws while it's being sent (and afterward, through Hono 4.13.0).
+    // If the body of `c.res` is taken, set the header directly. `c.header()` would copy the response, and copying
+    // throws while the response is being sent. In Hono 4.13.0 and earlier, it also throws afterward.
     if (c.finalized && isTaken(c.res)) setHeader(c.res.headers, ...args);
     else header(...args);
   });
@@ -104,8 +105,9 @@ function replaceBuilders(c: Context, work: Work): void {
       return built instanceof Promise ? built.then(note) : note(built);
     });
   }
-  // Other middleware may also call a builder while the separate context is in use. If its response replaces `c.res`,
-  // give it what the shared context would have: the status, and the content type, which Hono doesn't merge.
+  // Other middleware may also call a builder while the separate context is in use. If that middleware's response
+  // replaces `c.res`, give the response the status and content type that it would have had on the shared context. Hono
+  // doesn't merge the content type itself.
   onResponse(c, (response) => {
     const status = builtApart.get(response);
     if (status === undefined || !c.finalized) return response;

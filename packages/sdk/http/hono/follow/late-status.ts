@@ -1,8 +1,8 @@
 import type { Context } from "hono";
 import { onResponse, replaceMethod } from "./context-writes.ts";
 
-// `c.status()` persists for the whole request. If a timeout uses it, the handler's later `c.json()` would inherit that
-// status, so a payment would be stored as a 504 or release its key as a 408.
+// A status set with `c.status()` persists for the whole request. If a timeout sets one, the handler's later `c.json()`
+// would inherit it. A successful payment would then be stored as a 504, or get a 408 that releases its key.
 
 interface StatusCall {
   readonly status: number;

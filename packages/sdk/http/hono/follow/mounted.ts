@@ -33,7 +33,8 @@ export async function runMounted(
       c.res = response;
       isOwnResponse = true;
     } else if (run.thrown) {
-      // Set `c.res` even though the step is late, because Hono lets an error response replace an existing one.
+      // Another step has already responded, but set `c.res` anyway, because Hono lets an error response replace an
+      // existing response.
       run.response = copyErrorResponse(response);
       c.res = response;
     }

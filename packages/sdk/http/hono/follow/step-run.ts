@@ -48,7 +48,10 @@ export function recordEnd(c: Context, run: StepRun, result: unknown, errorBefore
   }
 }
 
-/** Records the response of a mounted step. It handles its own errors, so this may be an error response. */
+/**
+ * Records the response of a step in a mounted app. Such a step handles its own errors, so the response may be an error
+ * response.
+ */
 export function recordMountedResponse(c: Context, run: StepRun, response: Response): void {
   recordResponse(c, run, response, !run.thrown && hasErrorWithoutResponse(c));
   if (run.thrown) recordFailure(c, run, describeError(run.thrown.error));
