@@ -2,8 +2,8 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { generate } from "./lua/generate.ts";
 
-// Fails unless the built package matches the Lua on disk. The build may be stale, or Turbo may have cached it even
-// though a script was saved mid-build.
+// Fails unless the built package matches the Lua on disk. They can differ if the build is stale, or if a script was
+// saved during a build and Turbo cached that build anyway.
 
 const DIST = join(import.meta.dirname, "../dist");
 

@@ -113,7 +113,7 @@ async function importWork(files: string[]): Promise<string[]> {
       propertyReadSideEffects: false,
     },
   });
-  // Skip declarations, which have no side effects. That includes imports, because other packages are checked
+  // Skip declarations, which have no side effects. Skip imports too, because the imported packages are checked
   // separately.
   const work = parseSync("code.js", code).program.body.filter(
     ({ type }) => !/^(Import|Export|Class|Function)\w*Declaration$/.test(type),
@@ -132,8 +132,8 @@ const exported = (files: readonly string[]) =>
   files.map((file, i) => `export * as _${i} from ${JSON.stringify(file)};`).join("\n");
 
 /**
- * Externalizes other packages and reports their names. Also externalizes the protocol, which creates its schemas on
- * import.
+ * Bundles `program` without other packages, and passes each omitted package's name to `report`. Also leaves out the
+ * protocol module, which creates its schemas on import.
  */
 function bundle(
   program: string,

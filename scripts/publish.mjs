@@ -1,6 +1,6 @@
 // `node scripts/publish.mjs v1.2.0 https://github.com/OWNER/NAME` publishes the package from a tagged commit.
-// Additional arguments, such as `--dry-run` or `--otp=123456`, go to `npm publish`. The release workflow runs it, as do
-// tests with a local registry. It's JavaScript because it runs before anything is built.
+// Additional arguments, such as `--dry-run` or `--otp=123456`, go to `npm publish`. The release workflow runs this
+// script, and tests run it against a local registry. It's JavaScript because it runs before anything is built.
 import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -49,7 +49,8 @@ try {
 }
 
 function publish() {
-  // `npm install holdfast` must not install a prerelease, so npm requires a different dist-tag for one.
+  // Publish a prerelease under the `next` dist-tag, so `npm install holdfast` doesn't install it. npm requires
+  // prereleases to have a separate tag.
   const channel = /^[\d.]+-/.test(manifest.version) ? ["--tag", "next"] : [];
   // Provenance requires the workflow's identity, which other machines don't have.
   const signed = env.ACTIONS_ID_TOKEN_REQUEST_URL ? ["--provenance"] : [];

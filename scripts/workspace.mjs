@@ -19,7 +19,7 @@ const FOR_BUILD = ["--prod", "--filter=./packages/*", "--filter=./scripts", "--c
 env.PATH = [join(ROOT, "node_modules/.bin"), env.PATH].join(delimiter);
 
 /**
- * Installs with pnpm, which takes a second if nothing has changed.
+ * Installs dependencies with pnpm. If nothing has changed, this takes about a second.
  *
  * @param {"workspace" | "build"} need
  */

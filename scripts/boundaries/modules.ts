@@ -5,9 +5,9 @@ export interface Module {
    */
   readonly uses: readonly string[];
   /**
-   * The module's layers, lowest first. Each is a space-separated list of folders (excluding subfolders; `.` is the
-   * module root) and files layered separately from their folder. A file can import from its own entry and from lower
-   * layers.
+   * The module's layers, lowest first. Each layer is a space-separated list of entries. An entry is either a folder
+   * without its subfolders (`.` is the module root), or a file that's layered separately from its folder. A file can
+   * import from its own entry and from lower layers.
    */
   readonly layers: readonly string[];
 }

@@ -1,9 +1,9 @@
 import luaparse, { type Expression, type Node, type Statement } from "luaparse";
 import { rangeOf } from "./names.ts";
 
-// A form is a Lua table that lists the fields of a delimited string. `Form.decode` and `Form.encode` (lib/form.lua)
-// loop over those fields, and scripts would rebuild every form on each run. To avoid both costs, each form is compiled
-// into two equivalent functions without loops.
+// A form is a Lua table that lists the fields of a delimited string. Using a form as written has two costs:
+// `Form.decode` and `Form.encode` (lib/form.lua) loop over its fields, and a script rebuilds the table on every run. To
+// avoid both, each form is compiled into a decode function and an encode function that have no loops.
 
 interface Field {
   readonly name: string;

@@ -13,9 +13,9 @@ const HEADER = "// Generated from ../lua/**/*.lua before each build and test run
 const IS_LINKED = "VITEST_LUA_IS_LINKED";
 
 /**
- * Generated code that throws if Vitest runs without linking the Lua. That happens in a folder with no Vitest config,
- * and tests would then use stale scripts. The code is marked pure so bundlers drop it; `pnpm check:edge` fails if they
- * don't.
+ * Generated code that throws if Vitest runs without linking the Lua first, because the tests would use stale scripts.
+ * That happens when Vitest starts in a folder with no Vitest config. The code is marked pure so that bundlers drop it.
+ * `pnpm check:edge` fails if they don't.
  */
 const REFUSE_STALE_LUA = `
 /* @__PURE__ */ (() => {

@@ -2,13 +2,13 @@ import { type Reference, shortName } from "./names.ts";
 import { parse, type Statement, type Word } from "./parse.ts";
 import { FOLDERS, listModules, listScripts, pathOfModule, type ReadFile } from "./sources.ts";
 
-// Redis has no `require` and redefines a script's functions on every run. The linker therefore includes only the
-// definitions a script uses, each just before the first statement that needs it, so an early return skips the rest. A
-// function referenced only once is inlined and costs nothing unless reached. String and number constants are always
-// inlined.
+// Redis has no `require`, and it redefines a script's functions on every run. The linker therefore includes only the
+// definitions that a script uses. Each one goes just before the first statement that needs it, so a script that returns
+// early skips the later definitions. A function that's referenced only once is inlined, and costs nothing unless that
+// code runs. String and number constants are always inlined.
 //
-// Other top-level module names become fields of one table, because Lua allows only 200 locals. Field names are the same
-// in every script, so a bundle includes each definition only once.
+// A module's other top-level names become fields of one table, because Lua allows only 200 locals. A field has the same
+// name in every script, so the scripts in a bundle can share one copy of each definition.
 
 const TABLE = "_";
 
@@ -115,7 +115,8 @@ function valuesInPlace(definitions: readonly Statement[], ofScripts: readonly St
   for (const { defines, value } of definitions) {
     if (!value || !defines[0]) continue;
     const key = keyOf(defines[0]);
-    // Inline every constant, and any function that's used once. One use is two mentions, counting the definition.
+    // Inline every constant, and any function that's used only once. Such a function has two mentions: its definition
+    // and that use.
     if (value.kind === "constant" || mentions.get(key) === 2) values.set(key, value);
   }
   return values;

@@ -75,7 +75,8 @@ function parseAnew(path: string, lua: string, module: string | undefined): LuaFi
       throw new Error(
         `line ${words[0]?.line}: top-level code may only define the module's own names. Move this into a function.`,
       );
-    // The linker stores these names in a table, so uninitialized names need no declaration.
+    // Drop a `local` statement that assigns no value. The linker turns its names into table fields, which don't need to
+    // be declared.
     if (node.type === "LocalStatement" && node.init.length === 0) return { path, words: [], defines };
     const own = words[0]?.text === "local" ? words.slice(1) : words;
     return { path, words: own, defines, value: findValue(node, defines, own) };

@@ -5,13 +5,16 @@ import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { ESM_ONLY, fileOf } from "./entries.ts";
 
-// `npm run aliases -- FOLDER` packs `@holdfast/core`, `@holdfast/cron`, and the other aliases for apps that still
-// import the original package names. Each re-exports from `holdfast`.
+// `npm run aliases -- FOLDER` packs the alias packages, such as `@holdfast/core` and `@holdfast/cron`. They're for apps
+// that still import the original package names. Each alias re-exports from `holdfast`.
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const { version, license, engines } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
 
-/** Packages that past releases included or could pack, with their import paths mapped to `holdfast` entry points. */
+/**
+ * The packages that past releases either included or were able to pack. Each entry maps the package's import paths to
+ * `holdfast` entry points.
+ */
 const PACKAGES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   core: {
     ".": ".",

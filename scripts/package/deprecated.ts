@@ -3,7 +3,8 @@ import { join } from "node:path";
 import { parseSync } from "rolldown/utils";
 
 // Restores `@deprecated` tags that the declaration bundler drops. A deprecated name is often an alias, so its tag is on
-// the export, and the bundler drops comments there. Without the tag, editors would suggest the old name like any other.
+// the export statement, and the bundler drops comments on exports. Without the tag, editors would suggest the old name
+// as if it were current.
 
 /** `@deprecated` messages by export name. */
 export type Deprecations = ReadonlyMap<string, string>;
@@ -54,9 +55,9 @@ function readDeprecations(file: string): Deprecations {
 const TYPE_NAME = /^[A-Z].*[a-z]/;
 
 /**
- * Adds `@deprecated` tags to an entry point's bundled declarations. Tagging the export makes editors strike the name
- * through, but they only sort it last if its declaration is tagged too. So each deprecated function and constant also
- * gets its own tagged declaration.
+ * Adds `@deprecated` tags to an entry point's bundled declarations. A tag on the export makes editors show the name in
+ * strikethrough. But editors only move the name to the end of their suggestions if its declaration is tagged too, so
+ * each deprecated function and constant also gets its own tagged declaration.
  */
 export function markDeprecated(declarations: string, deprecations: Deprecations): string {
   const specifiers = parseSync("entry.d.ts", declarations).program.body.flatMap((node) =>

@@ -36,7 +36,10 @@ export const FOR_NODE: ReadonlySet<string> = new Set([
   "./gateway",
 ]);
 
-/** Node-only entry points that share chunks with the edge ones, because stores and errors pass between them. */
+/**
+ * Node-only entry points that share chunks with the edge entry points. They have to, because stores and errors are
+ * passed between the two kinds.
+ */
 export const FOR_NODE_SERVERS: ReadonlySet<string> = new Set([
   "./idempotency/express",
   "./idempotency/fastify",

@@ -33,7 +33,8 @@ export function licences(ownSources: string) {
 function packageOf(id: string): string | undefined {
   for (let folder = dirname(id); folder.includes("node_modules"); folder = dirname(folder)) {
     const manifest = join(folder, "package.json");
-    // Finding a package.json isn't enough, because subfolders such as `preact/hooks` can have their own, with a name.
+    // A package.json doesn't always mark a package's root. Subfolders such as `preact/hooks` can have their own
+    // package.json, complete with a `name` field.
     const isInstalled = /node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+$/.test(folder);
     if (isInstalled && existsSync(manifest)) return folder;
   }

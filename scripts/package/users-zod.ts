@@ -7,9 +7,9 @@ const TOO_OLD =
   "service on its own with `npx holdfast serve`, which doesn't need zod.";
 
 /**
- * Adds a version check to entry points that use the user's zod. A version range in package.json would block
- * installation in every zod 3 project, though most never import these entry points. The check wraps the zod import so
- * that it runs before bundled libraries use zod at load time.
+ * Adds a zod version check to the entry points that use the user's copy of zod. Declaring a version range in
+ * package.json would block installation in every zod 3 project, even though most of them never import these entry
+ * points. The check wraps the zod import, so it runs before any bundled library uses zod at load time.
  */
 export const usersZod: Plugin = {
   name: "users-zod",

@@ -31,7 +31,10 @@ export function unpackFromDebian(home: string): string {
   return dirname(launcher);
 }
 
-/** Uses private package lists, because the system's may be missing or stale and only root can update them. */
+/**
+ * Downloads its own copy of apt's package lists, because the system's lists may be missing or stale, and only root can
+ * update them.
+ */
 function unpackPackages(names: readonly string[], folder: string): void {
   const work = mkdtempSync(join(tmpdir(), "holdfast-apt-"));
   const [lists, archives] = [join(work, "lists"), join(work, "archives")];

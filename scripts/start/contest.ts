@@ -139,7 +139,7 @@ const CLAIM_MS = TTL_MS;
 export interface Client {
   readonly name: string;
   readonly via: "HTTP" | "SDK";
-  /** Direct requests to the gateway, excluding those the service sends on its behalf. */
+  /** How many requests this client sent directly to the gateway. Excludes requests that the service sent for it. */
   readonly requests: number;
   withLock(lock: string, signal: AbortSignal, work: (fence: number) => Promise<void>): Promise<void>;
 }

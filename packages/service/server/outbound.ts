@@ -2,11 +2,12 @@ import { systemClock } from "@holdfast/sdk";
 import { cloudflareError, networkFailure, raceTimeout, withExplanation } from "@holdfast/sdk/internal";
 
 // Describes failures of the service's outgoing requests. A description never includes the URL or quotes a response
-// body. It may include the platform's error text, which is logged but which `Problem` removes before a caller sees it.
+// body. It may include the platform's error text. That text is logged, but `Problem` removes it from the message that
+// callers see.
 
 /**
  * Advice for when Cloudflare blocks a request to a Worker in the same zone. It doesn't suggest a service binding,
- * because the service has no `fetch` option to use one with.
+ * because using one would require a `fetch` option, which the service doesn't have.
  */
 const SAME_ZONE_FIX = "add global_fetch_strictly_public to the lock service's compatibility_flags";
 

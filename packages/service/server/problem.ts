@@ -16,7 +16,10 @@ export interface ProblemExtras {
 /** Errors where a quick retry may succeed. */
 const TEMPORARY = /^(rate-limited|unavailable|stopping|under-replicated|newer-format)$/;
 
-/** Matches the platform's error text, which always follows one of these phrases and any system error code. */
+/**
+ * Matches the platform's error text in a message. That text always comes after "the connection failed" or "the request
+ * failed", and after the system error code if there is one.
+ */
 const EXPLANATION = /(the (?:connection|request) failed(?: \([A-Z_]+\))?): .*/s;
 
 /** An error sent as `application/problem+json` (RFC 9457). Its message is visible to the caller. */

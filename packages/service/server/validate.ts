@@ -96,8 +96,8 @@ export const limitedBody: MiddlewareHandler = async (c, next) => {
 const MAX_DISCARDED = 64 * 1_048_576;
 
 /**
- * Reads and discards the body of a rejected request. Clients finish sending before they read the response, so closing
- * early would look like a failed connection.
+ * Reads and discards the body of a rejected request. Clients finish sending before they read the response. If the
+ * service closed the connection early, they'd see a connection failure instead of the response.
  */
 export const drainRefusedBody: MiddlewareHandler = async (c, next) => {
   const request = c.req.raw;

@@ -12,7 +12,10 @@ import type { Principal } from "../options/options.ts";
 import { CONTENT_TYPE, family } from "../prometheus.ts";
 import { formatGauges, readGauges } from "./gauges.ts";
 
-/** Twice the longest lease. A tenant that's idle for longer has no expirations left to count. */
+/**
+ * Twice the maximum lease duration. If a tenant has been idle for longer than this, it has no expired leases left to
+ * count.
+ */
 const MAX_QUIET_MS = 2 * DAY_MS;
 
 /** `GET /metrics`. Covers the principal's tenant, or all tenants for the operator. */

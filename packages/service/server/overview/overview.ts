@@ -9,8 +9,8 @@ import { type TenantContext, tenantContext } from "../instance/tenant.ts";
 import type { Principal } from "../options/options.ts";
 
 /**
- * Maximum events counted for a prefix-restricted caller, who can't use the stored statistics because they cover all
- * locks.
+ * Maximum number of events to count for a prefix-restricted caller. The stored statistics cover all locks, so they
+ * can't be shown to such a caller.
  */
 const MAX_COUNTED = 10_000;
 
