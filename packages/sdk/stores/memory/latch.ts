@@ -9,7 +9,10 @@ export interface Latch {
   /** The initial count. */
   readonly capacity: number;
   remaining: number;
-  /** The remaining count after each counted attempt. Retries get that value without counting down again. */
+  /**
+   * Maps each attempt to the count that remained after it counted down. A retry gets that value and doesn't count down
+   * again.
+   */
   readonly counted: Map<string, number>;
   /** The longest retention any caller requested. */
   keepMs: number;

@@ -67,9 +67,9 @@ export function testClock(): Clock {
 }
 
 /**
- * Returns a function that reads the store's time in integer milliseconds. The time follows `Date`, but ignores jumps
- * while a lease is held. A test that only sets the date hasn't run the holder's timers, so the jump could expire a
- * lease that had no chance to renew.
+ * Returns a function that reads the store's time in integer milliseconds. The time follows `Date`, but ignores jumps in
+ * `Date` while a lease is held. If a test only sets the date, the holder's timers don't run. Following that jump could
+ * expire a lease that had no chance to renew.
  */
 export function storeTime(clock: Clock, database: MemoryDatabase): () => number {
   let start = { time: clock.wall(), at: instant(clock) };
@@ -79,15 +79,16 @@ export function storeTime(clock: Clock, database: MemoryDatabase): () => number 
     if (Math.abs(date - steady) <= ROUNDING_MS) return date;
     const ends = listLeaseEnds(database, steady);
     if (ends.some((end) => end > steady)) return steady;
-    // Follow the jump in `Date`, but not backward while an expired lease is still stored, which would revive it.
+    // Follow the jump in `Date`. But if an expired lease is still stored, don't go backward, because that would revive
+    // the lease.
     start = { time: ends.length > 0 ? Math.max(date, steady) : date, at: instant(clock) };
     return start.time;
   };
 }
 
 /**
- * The interval of the `watchLeaseEnds` timer. It's short because a single timer as long as the lease would expire the
- * lease in tests that run all timers.
+ * The interval of the `watchLeaseEnds` timer. It's short because some tests run all pending timers. If one timer lasted
+ * as long as the lease, running it would advance the clock far enough to expire the lease.
  */
 const WATCH_MS = 1000;
 

@@ -37,7 +37,10 @@ interface Receipt {
   readonly keptUntil: number;
 }
 
-/** How long a receipt outlives the lease. Clients retry until the lease ends. */
+/**
+ * How long a write's receipt is kept after the lease ends. Retries need the receipt, and clients retry until the lease
+ * ends.
+ */
 const SPARE_MS = 60_000;
 
 /** Writes only if the lease is held and the value is unchanged since the read. Retries get the original result. */

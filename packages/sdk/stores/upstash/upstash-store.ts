@@ -68,11 +68,11 @@ interface Requester extends SyncingRequester {
 }
 
 /**
- * Returns the client's requester, which leaves commands and replies unmodified.
+ * Returns the client's requester, which leaves commands and replies unmodified. The requester is in `redis.client`, a
+ * protected member in every 1.x version.
  *
- * `redis.evalsha` and `redis.eval` use auto-pipelining, so commands fail together and can't be aborted individually.
- * They also parse replies, which would turn the metadata `"1"` into a number. `client` is a protected member in every
- * 1.x version.
+ * The public `redis.evalsha` and `redis.eval` aren't suitable. They use auto-pipelining, so commands fail together and
+ * can't be aborted individually. They also parse replies, which would turn the metadata `"1"` into a number.
  *
  * @throws HoldfastError `invalid-argument` for an unsupported client.
  */
@@ -91,7 +91,10 @@ function findRequester(redis: UpstashRedis): Requester {
   return client as Requester;
 }
 
-/** Clients are created without secrets at build time, so report missing credentials only on use. */
+/**
+ * Reports missing credentials when the store is used, not when it's created, because a build may create the client
+ * without secrets.
+ */
 function checkCredentials(requester: Requester): void {
   if ((requester as HttpClient).hasCredentials === false)
     throw notConfigured(
@@ -150,11 +153,12 @@ interface HttpClient {
 }
 
 /**
- * Describes the server and subscribes using the client's URL and token. This avoids the client's `Subscriber`, which
- * doesn't report a dropped stream, so waiters would keep relying on it. `Subscriber` also logs errors to the console
- * and parses messages as JSON, which alters or (in 1.34.5) drops notifications.
+ * Describes the server, including how to subscribe with the client's URL and token. A custom requester has no URL, so
+ * its waiters poll.
  *
- * A custom requester has no URL, so waiters poll.
+ * The client's own `Subscriber` isn't used. It doesn't report a dropped stream, so waiters would keep relying on a dead
+ * one. It also logs errors to the console. And it parses messages as JSON, which alters notifications or, in 1.34.5,
+ * drops them.
  */
 function describeServer(requester: Requester): Pick<Transport, "host" | "listen" | "traits"> {
   const { baseUrl = "", options } = requester as Requester & HttpClient;

@@ -34,8 +34,8 @@ export interface MemoryDatabase extends Database {
 export function createDatabase(): MemoryDatabase {
   const tables: MemoryDatabase["tables"] = new Map();
   /**
-   * For each name, the most recently created lock and the highest fencing token of earlier locks with that name. The
-   * earlier token is needed because the new lock may never be acquired.
+   * For each name, the most recently created lock, plus the highest fencing token of any earlier lock with that name.
+   * The earlier token is kept because the new lock may never be acquired, and so may never issue a higher one.
    */
   const fences = new Map<string, { readonly lock: { readonly fence: number }; readonly earlier: number }>();
   const lastFence: Database["lastFence"] = ({ namespace }, name) => {

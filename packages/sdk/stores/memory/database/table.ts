@@ -19,7 +19,7 @@ export interface KeyPage {
   readonly cursor: string;
 }
 
-/** How many values each write checks for expiration, so unread values don't stay forever. */
+/** Each write checks this many values for expiration. Otherwise, values that are never read would stay forever. */
 const SWEPT_PER_WRITE = 2;
 
 /** An in-memory table. It doesn't use timers, so it won't keep the process alive. */

@@ -62,8 +62,8 @@ export function finishAndReleaseJob(
 }
 
 /**
- * Cancels any attempt started by a call that got no reply. If the call's start request is still in flight, it will be
- * rejected as stale.
+ * Cancels any attempt that this call started. Used when the call got no reply to its start request. If that request is
+ * still in flight, it will be rejected as stale.
  */
 export function withdrawJobStart(step: Step, call: JobCall): void {
   const task = findTask(step, call.task) ?? newTask(call.task);

@@ -48,8 +48,8 @@ export function classifyOutcome(
   outcome: Pick<FinishAsk, "fence" | "round" | "state">,
 ): "new" | "repeated" | "ignored" | "stale" {
   const order = compareAttempts(outcome, task.latest);
-  // The task has a later round under the same lease. A success is never retried, so that round must come from `forget`
-  // or `reopen`, not from another attempt.
+  // If this attempt succeeded and the task has a later round under the same lease, that round can't be another attempt,
+  // because a success is never retried. It must come from `forget` or `reopen`.
   if (order < 0 && outcome.state === "succeeded" && outcome.fence === task.latest.fence) return "ignored";
   if (order < 0) return "stale";
   if (order > 0) return task.state === "succeeded" ? "stale" : "new";
@@ -70,7 +70,7 @@ interface Outcome
 /** How long a result that isn't retained stays available to waiting calls. */
 const SHARED_FOR_MS = 60_000;
 
-/** A success retained for 0 ms leaves the task idle, so the next call runs again. */
+/** Records an attempt's outcome. A success with `keepForMs: 0` leaves the task idle, so the next call runs again. */
 export function recordOutcome(step: Step, task: TaskState, outcome: Outcome, endedAt: number): void {
   const { state, fence, round, result, resultTypes, remembered, error } = outcome;
   Object.assign(task, { state, latest: { fence, round }, endedAt, result, resultTypes, remembered, error });
@@ -87,8 +87,10 @@ export function recordOutcome(step: Step, task: TaskState, outcome: Outcome, end
 type EndedRun = FinishAsk & Outcome & { readonly endedAt: number; readonly countsFor: number };
 
 /**
- * Whether the job's record lacks this outcome, so a retried `finish` must record it again. This is also true if the job
- * was removed. That matches Redis, which can't tell a removed job from one that an interrupted script didn't update.
+ * Whether the job's record lacks this outcome, in which case a retried `finish` must record it again.
+ *
+ * Also returns true if the job was removed. That matches Redis, where a removed job looks the same as a job that an
+ * interrupted script failed to update.
  */
 function isMissingInJob(step: Step, { task, state, endedAt, countsFor }: EndedRun): boolean {
   if ("once" in task) return false;
@@ -110,7 +112,10 @@ function recordInJob(step: Step, run: EndedRun): void {
   endRun(step, task, runId(run), { state, endedAt, host, metadata, error });
 }
 
-/** Records that the attempt never ran. If its `begin` is still in flight, it becomes stale. */
+/**
+ * Records that the attempt never ran. If its `begin` request is still in flight, that request will be rejected as
+ * stale.
+ */
 export function withdraw(
   step: Step,
   task: TaskState,

@@ -57,7 +57,7 @@ export function hasStarted({ state }: RunRecord): boolean {
   return state !== "skipped";
 }
 
-/** Counts the occurrences that were skipped because of another occurrence, since the last run started. */
+/** Counts the occurrences skipped since the last run started. Only includes skips caused by another occurrence. */
 export function countRefusedOccurrences(step: Step, job: string): number {
   const refused = new Set<string>();
   for (const run of histories(step).get(job)?.runs ?? []) {

@@ -9,7 +9,7 @@ export interface Job {
   schedule: Schedule | undefined;
   /** The latest scheduled time for which a run has started. */
   latestAt: number | null;
-  /** The fencing token of the latest run under the job's lock. It proves that earlier leases have ended. */
+  /** The fencing token of the latest run under the job's lock. Any lease with a lower token must have ended. */
   fence: number;
   /** When the run identified by `fence` started, or `null` if it was withdrawn. */
   startedAt: number | null;

@@ -1,13 +1,16 @@
 import { DAY_MS } from "../../../runs/check.ts";
 import type { BeginAsk } from "../../../runs/commands/task-commands.ts";
 
-/** Five or six fields, of which the last three allow any day, month and weekday. */
+/** Matches a schedule of five or six fields whose day, month, and weekday fields are all `*`. */
 const EVERY_DAY = /^(\S+ ){2,3}\* \* \*$/;
 
 /**
- * Returns how long to list a job if the request has no `listedMs`, which Workers built from commit 4bda6a2b don't send.
- * An unscheduled job is listed for a week, and a scheduled job until 90 days after its next run. The Durable Object
- * can't parse schedules, so it assumes the next run is a day away if the job runs every day, and a year away otherwise.
+ * Returns how long to keep a job in the job list if the request has no `listedMs`. Workers built from commit 4bda6a2b
+ * don't send that field.
+ *
+ * An unscheduled job is listed for a week. A scheduled job is listed until 90 days after its next run. The Durable
+ * Object can't parse schedules, so it assumes that the next run is a day away if the job runs every day, and a year
+ * away otherwise.
  */
 export function legacyListedMs({ schedule }: BeginAsk): number {
   if (schedule === null) return 7 * DAY_MS;

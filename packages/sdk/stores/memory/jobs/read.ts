@@ -70,7 +70,8 @@ export function readHistory(step: Step, name: string, limit: number, hasEnded: H
 }
 
 /**
- * Returns the run with its actual state. A `running` entry may turn out to be abandoned, or withdrawn and so omitted.
+ * Returns the run with its actual state. A run recorded as `running` may turn out to be abandoned or withdrawn. For a
+ * withdrawn run, returns an empty list.
  */
 function withTrueState(step: Step, run: RunRecord, hasEnded: HasEnded): RunRecord[] {
   if (run.state !== "running") return [run];

@@ -57,8 +57,8 @@ export function refuseAsBusy(delivery: Delivery): BeginReply {
 }
 
 /**
- * Returns an extra delay that staggers the retries of occurrences rejected together. Schedulers only redeliver a few
- * times, so those retries shouldn't collide again.
+ * Returns an extra retry delay, so that occurrences that were rejected together retry at different times. Schedulers
+ * redeliver only a few times, so the retries shouldn't be wasted on another collision.
  */
 function turnsAheadMs({ step, ask: request }: Delivery): number {
   const refused = "job" in request.task ? countRefusedOccurrences(step, request.task.job) : 0;

@@ -13,8 +13,8 @@ export function reopen(step: Step, id: Task, force: boolean, hasEnded: HasEnded)
     if (!hasEnded(task)) return "running";
     endRun(step, id, runId(task.latest), { state: "abandoned", endedAt: step.now });
   }
-  // Increment the round so that a duplicate report of this success can't mark the task as succeeded again. If the
-  // latest attempt didn't succeed, keep the round so that it can still report a success.
+  // If the task succeeded, increment the round so that a duplicate report of that success can't mark it as succeeded
+  // again. Otherwise, keep the round so that the latest attempt can still report a success.
   if (task.state === "succeeded") task.latest = { ...task.latest, round: task.latest.round + 1 };
   task.wasInterrupted ||= task.state === "running" || task.state === "abandoned";
   Object.assign(task, { state: "idle", attempts: 0, result: null });

@@ -2,9 +2,9 @@ import { chooseLockName } from "../../../runs/commands/keys.ts";
 import type { Step } from "../database/database.ts";
 import { runId, type TaskState } from "./task.ts";
 
-// A killed process records no outcome. Only its lock, which may be in another store, shows that the attempt is over.
-// Commands therefore list the running attempts they encounter. The caller inspects their locks and resends the command
-// if any were lost.
+// A killed process records no outcome. The only sign that its attempt is over is that the attempt no longer holds its
+// lock, which may be in another store. A command therefore reports the running attempts that it encounters. The caller
+// inspects their locks, and resends the command if any of those attempts lost its lease.
 
 /** Whether an attempt recorded as running is actually over. */
 export type HasEnded = (task: TaskState) => boolean;

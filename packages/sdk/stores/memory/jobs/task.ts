@@ -26,7 +26,10 @@ export interface TaskState {
   latest: AttemptId;
   /** The call that started the latest attempt while acquiring its lock. */
   begunBy: string | undefined;
-  /** Jobs only: recent calls that gave up, or started an attempt while acquiring the lock. Newest first. */
+  /**
+   * Jobs only: recent calls that either gave up or started an attempt in the request that acquired the lock. Newest
+   * first.
+   */
   calls?: readonly string[];
   /** `once` only: recent calls that cleared the key, newest first. */
   forgottenBy: readonly string[];
@@ -36,11 +39,17 @@ export interface TaskState {
   startedAt: number | null;
   endedAt: number | null;
   deadline: number;
-  /** The latest scheduled time that the job had already started when this task began. `undefined` until then. */
+  /**
+   * The latest scheduled time for which the job had started a run before this task began. `undefined` until this task
+   * begins.
+   */
   previousAt: number | null | undefined;
   /** Jobs only: the scheduled time, falling back to the latest attempt's start time. */
   countsFor: number | null;
-  /** Jobs only: the longest `keepForMs` of any attempt. A manual run may not know the job's setting. */
+  /**
+   * Jobs only: the longest `keepForMs` of any attempt. A manual run may not know the job's `keepForMs`, and must not
+   * shorten how long the task is kept.
+   */
   longestKeepMs: number;
   /** Whether an earlier attempt was interrupted, leaving its effects unknown. */
   wasInterrupted: boolean;
@@ -65,8 +74,8 @@ export function saveTask(step: Step, task: TaskState, keepMs: number): void {
 }
 
 /**
- * Retains a task for at least `keepMs` when nothing ran. Unlike `saveTask`, it doesn't restart the `longestKeepMs`
- * period.
+ * Keeps a task for at least `keepMs` from now. Used when no function ran. Unlike `saveTask`, this doesn't restart the
+ * `longestKeepMs` period.
  */
 export function keepTask(step: Step, task: TaskState, keepMs: number): void {
   task.keptUntil = Math.max(task.keptUntil, step.now + keepMs);
@@ -129,7 +138,10 @@ export function isRunningFor(task: TaskState, { id }: Pick<BeginAsk, "id">): boo
   return task.state === "running" && task.begunBy === id;
 }
 
-/** Stops counting the latest attempt, which never ran. Keeps the attempt's ID so its delayed requests are stale. */
+/**
+ * Stops counting the latest attempt, which never ran. Keeps the attempt's ID, so that its delayed requests are rejected
+ * as stale.
+ */
 export function discountAttempt(task: TaskState): void {
   task.attempts--;
   task.state = task.attempts > 0 ? "failed" : "idle";

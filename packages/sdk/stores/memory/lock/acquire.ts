@@ -53,8 +53,8 @@ function decide(
   waiter.askedAt = now;
   waiter.isSkipped = false;
   const position = listQueue(lock).indexOf(waiter) + 1;
-  // A skipped waiter that polls again regains its place, which may be at the front. It may fit in capacity that was too
-  // small for the next waiter, so check for room.
+  // A skipped waiter regains its place when it polls again, so it may now be at the front. The free capacity may be
+  // enough for this waiter even if it wasn't enough for the one behind it, so check for room.
   if (position === 1 && hasRoom(lock, target.weight, waiter.capacity, now)) return take(lock, request, now);
   return busy("queued", lock, position, now);
 }

@@ -18,18 +18,20 @@ export interface Lock {
   holders: Holder[];
   /** In order of arrival. */
   waiters: Waiter[];
-  /** The latest fencing token, and the first one issued since this state was created. */
+  /**
+   * `fence` is the latest fencing token. `firstFence` is the first token issued since this lock's state was created.
+   */
   fence: number;
   firstFence: number;
   /** The lock can't be acquired before this time because an expired lease had a lock delay. */
   closedUntil: number;
   /** Recent request outcomes, oldest first, so retries get the same reply and change nothing. */
   outcomes: Map<string, Outcome>;
-  /** Maps each canceled attempt to the time until which its delayed requests are rejected. */
+  /** For each canceled attempt, the time when the lock stops rejecting that attempt's delayed requests. */
   cancelled: Map<string, number>;
   /** The time of the last lease end, cancellation, resize, or force release. */
   usedAt: number;
-  /** When the lock is deleted: a minute after its last use, lease, or lock delay. */
+  /** When the lock is deleted: a minute after it was last used and all its leases and lock delays have ended. */
   readonly keptUntil: number;
 }
 
@@ -64,8 +66,8 @@ export interface Waiter extends Request {
 }
 
 /**
- * How a lease ended (`released` by its holder, or `broken` by expiration, a steal, or a force release), or the result
- * of an operator's call.
+ * The outcome of a request. A lease ends as `released` if its holder released it, or as `broken` if it expired, was
+ * stolen, or was force-released. The other values are results of an operator's call.
  */
 export type Outcome = "released" | "broken" | "broke-a-lease" | "broke-nothing" | "resized";
 
@@ -118,8 +120,10 @@ export function hasEnded(lock: Lock, attempt: string, now: number): boolean {
 }
 
 /**
- * Returns a deleted lock's last fencing token if the clock hasn't passed it, or 0. Tokens are based on the clock, which
- * moves backward after every test that advances fake timers. Continuing from the last token keeps them increasing.
+ * Returns a deleted lock's last fencing token if that token isn't behind the clock. Otherwise, returns 0.
+ *
+ * Tokens are based on the clock, and the clock moves backward after every test that advances fake timers. Continuing
+ * from the last token ensures that tokens still increase.
  */
 function fenceAhead(step: Step, name: string): number {
   const fence = step.database.lastFence(step, name);

@@ -75,7 +75,8 @@ function serveWaiters(step: Step, lock: Lock, caller: Waiter | undefined): void 
       leaveQueue(lock, claim.attempt);
       notify(step, waiter, "first", 0);
     } else if (hasRoom(lock, target.weight, waiter.capacity, step.now)) {
-      // The waiter may be dead, so reserve the lock for only one claim window. Another `acquire` confirms it.
+      // The waiter may be dead, so reserve the lock for only one claim window. The waiter confirms the reservation by
+      // sending another `acquire`.
       const leaseMs = Math.min(terms.ttlMs, terms.claimMs);
       leaveQueue(lock, claim.attempt);
       const holder = grant(lock, waiter, leaseMs, step.now);
@@ -101,8 +102,9 @@ function skipAbsentWaiters(step: Step, lock: Lock, caller: Waiter | undefined): 
 }
 
 /**
- * Tells the first waiter to poll when the lease expires, because a dead holder never releases it. If that waiter isn't
- * subscribed, it might be dead too, so the first subscribed waiter is also told to poll as a backup (`deputy`).
+ * Tells the first waiter to poll when the lease expires, because a dead holder never releases the lock. If the first
+ * waiter isn't subscribed, it might be dead too. In that case, the first subscribed waiter is also told to poll as a
+ * backup, in a message marked `deputy`.
  */
 function tellWatchers(step: Step, lock: Lock, caller: Waiter | undefined): void {
   const [first, ...others] = listQueue(lock);

@@ -154,8 +154,8 @@ async function sendTogether(
 }
 
 /**
- * Decodes buffers to strings. Because text arrives as buffers, a string can only be a number from a client with
- * `stringNumbers` enabled, so it's converted back.
+ * Decodes buffers to strings, and converts strings to numbers. Text always arrives as a buffer, so a string in the
+ * reply must be a number from a client with `stringNumbers` enabled.
  */
 function decode(reply: unknown): unknown {
   if (Array.isArray(reply)) return reply.map(decode);

@@ -4,10 +4,16 @@ export interface Emitter {
   off(event: string | symbol, listener: (error: unknown) => void): unknown;
 }
 
-/** Each client's latest error since it was last ready. Stores share it, so a client gets only one set of listeners. */
+/**
+ * Each client's latest error since it was last ready. All stores share this map, so each client gets only one set of
+ * listeners.
+ */
 const latestErrors = new WeakMap<object, Error | undefined>();
 
-/** Tracks connection errors. A reconnecting client queues commands, so callers would otherwise see only timeouts. */
+/**
+ * Tracks connection errors so that they can be reported. Without this, callers would see only timeouts, because a
+ * client queues commands while it reconnects.
+ */
 export function watchErrors(client: Emitter): void {
   if (latestErrors.has(client)) return;
   latestErrors.set(client, undefined);
@@ -22,7 +28,7 @@ interface NodeGlobals {
   readonly process?: { getBuiltinModule?(id: "node:events"): { readonly errorMonitor?: symbol } | undefined };
 }
 
-/** Records only system and TLS errors. Other errors may include a command, such as a login with its password. */
+/** Records only system and TLS errors. Any other error may expose a command's arguments, such as a login password. */
 export function noteError(client: object, error: unknown): void {
   const reason = nodeErrorOf(error);
   if (typeof reason?.code === "string" && !("command" in reason)) latestErrors.set(client, reason);

@@ -46,7 +46,10 @@ export function slotOf({ keyPrefix }: Connection, key: string): number {
   return calculateSlot(keyPrefix + key);
 }
 
-/** Rejects a prefix with `{}`, which makes Redis ignore later hash tags and spreads a lock's keys across slots. */
+/**
+ * Rejects a key prefix with `{}` on a cluster. Redis would ignore any hash tag after the empty braces, so a lock's keys
+ * would be spread across slots.
+ */
 export function checkPrefix({ maker, keyPrefix, isCluster }: Connection): void {
   const brace = keyPrefix.indexOf("{");
   if (isCluster && brace >= 0 && keyPrefix[brace + 1] === "}")

@@ -3,8 +3,8 @@ import { HoldfastError, type Reply, type SendOutcome, type Transport } from "../
 import type { Connection, Send } from "./connection.ts";
 
 /**
- * Sends commands through the client, which may queue one and send it after the attempt has timed out. Scripts are safe
- * to run late (see `Store`).
+ * Sends commands through the client. The client may queue a command and send it after the attempt has timed out, but
+ * it's safe for a script to run late (see `Store`).
  *
  * @param sendAlone - Sends a single command.
  */
@@ -43,7 +43,9 @@ function isReply(value: unknown): value is Reply {
 /** Server errors start with a code. Client and system errors don't. */
 const CODED = /^[A-Z][A-Z0-9]+( |$)/;
 
-/** Keeps only the message, because both clients attach the command's keys and arguments to the error. */
+/**
+ * Keeps only the error's message, because ioredis and node-redis attach the command's keys and arguments to the error.
+ */
 function decodeError(
   connection: Connection,
   thrown: unknown,
