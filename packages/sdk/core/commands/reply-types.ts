@@ -4,7 +4,7 @@ import type { Reply } from "../store/store.ts";
 export type RedisCommand = readonly (string | number)[];
 
 /**
- * Any command. The second variant keeps the name's literal type in commands returned by a callback, such as `map`'s.
+ * Any command. The second variant keeps the name's literal type when a callback returns the command, as in `map`.
  */
 export type ReadCommand = RedisCommand | readonly [name: keyof ReadReplies<[]>, ...args: RedisCommand];
 

@@ -33,7 +33,10 @@ import {
   type WritingCommands,
 } from "./work.ts";
 
-/** The command at `index` failed after the earlier ones ran. `reason` is undefined if a retry reports the failure. */
+/**
+ * The command at `index` failed after the earlier ones ran. `reason` is undefined if a retry finds that an earlier
+ * execution failed.
+ */
 export interface BatchFailure {
   readonly status: "failed";
   readonly index: number;

@@ -18,8 +18,8 @@ export interface Weight {
 export interface Semaphore extends LockVerbs<AcquireOptions & Weight, TryAcquireOptions & Weight> {
   /**
    * Changes the number of permits (1 to 1,000,000) for all callers. Existing leases are unaffected. If they exceed the
-   * new limit, new callers wait for releases. Each later caller is limited by both this value and its own `permits`.
-   * The change lasts until the semaphore expires, after at least a minute idle.
+   * new limit, new callers wait for releases. Later callers are limited by both this value and their own `permits`
+   * until the semaphore's stored state expires, after at least a minute of inactivity.
    */
   resize(permits: number): Promise<void>;
 }

@@ -27,7 +27,7 @@ export function isAbortedByClose(signal: AbortSignal | undefined): boolean {
   return closeReasons.has(signal?.reason);
 }
 
-/** Returns the lease whose signal `close()` aborted, if that abort is what caused `signal` to abort. */
+/** If `signal` aborted because `close()` aborted a lease's signal, returns that lease. */
 export function closedLeaseOf(signal: AbortSignal): LeaseState | undefined {
   return closeReasons.get(signal.reason);
 }

@@ -98,8 +98,8 @@ function agreeOnFence(fences: readonly number[], majority: number): number {
 }
 
 /**
- * Returns a group of node states that report the same holder. The nodes in the group, plus any unresponsive nodes, must
- * form a majority.
+ * Returns the node states that report the same holder, if those nodes plus any unresponsive ones form a majority.
+ * Otherwise, returns `undefined`.
  *
  * @param replyCount - The number of nodes that responded.
  */

@@ -95,7 +95,8 @@ export interface Acknowledgement {
   /** Takes the attempt's timeout and returns the command to send right after the script, on the same connection. */
   readonly command: NextCommand;
   /**
-   * Checks the reply to `command`. Pass `required` if the script's reply is only valid once its writes are replicated.
+   * Checks the reply to `command`. `required` is true if the script's reply depends on its writes, so replicas need to
+   * acknowledge them.
    *
    * @throws HoldfastError `unavailable` if too few servers have the write, or `refused` or `unauthorized` if the server
    * rejected the command.
