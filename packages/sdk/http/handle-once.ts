@@ -41,7 +41,7 @@ export interface Work {
 }
 
 /**
- * Either a response to send, such as a replay, or `answered`. That value means the handler or a timeout produced a
+ * The response to send, such as a replay. The value is `answered` instead if the handler or a timeout produced a
  * response that can now be sent.
  */
 export type Handled = Response | "answered";

@@ -11,8 +11,8 @@ export interface IdempotentRun extends OnceRun {
   readonly scopedKey: string;
   /**
    * Marks the work as started. Call it before the first step that must not be repeated, such as a charge. After that,
-   * the handler can't run again for this key, despite any status, error, timeout, inner wrapper, or corrected request.
-   * Sends no request and can be called multiple times.
+   * the handler can't run again for this key. No status, error, timeout, inner wrapper, or corrected request changes
+   * that. Sends no request and can be called multiple times.
    *
    * @throws HoldfastError `lost` if the key is no longer held, such as after a timeout released it. `invalid-argument`
    * if the `remember` option allows reruns after a crash, or if the request is passed to multiple wrapped handlers that

@@ -18,8 +18,8 @@ export async function readBytes(request: Request, maxBytes: number): Promise<Byt
 }
 
 /**
- * Copies a request, up to `maxBytes`. With `clone()`, code that reads the copy could load a body of any size into
- * memory.
+ * Copies a request, or throws if its body exceeds `maxBytes`. With `clone()`, code that reads the copy could load a
+ * body of any size into memory.
  */
 export async function copyRequest(request: Request, maxBytes: number): Promise<Request> {
   const { url, method, headers } = request;

@@ -42,8 +42,8 @@ local function describe_result()
   return { 'succeeded', task.result_stored, task.result, Task.types_of_result(task) }
 end
 
--- Returns the outcome of the attempt that this call waited for, or nil. Errors and results that aren't kept
--- are shared only with calls that waited.
+-- Returns the outcome of the attempt that this call waited for, or nil. Only a call that waited can get that
+-- attempt's error, or a result that isn't kept.
 local function find_shared_reply()
   if Task.has_shared_result(task) then
     if Task.has_other_fingerprint(task, args.fingerprint) then return nil end

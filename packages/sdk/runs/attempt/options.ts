@@ -22,8 +22,8 @@ export interface CommonOptions {
    */
   readonly ttlMs?: number;
   /**
-   * How long the call waits for the function after a lost lease aborts `run.signal`. Then it rejects. Range: 0 to
-   * 86,400,000 ms. Default: 5,000.
+   * How long the function has to finish after a lost lease aborts `run.signal`. If it takes longer, the call rejects.
+   * Range: 0 to 86,400,000 ms. Default: 5,000.
    */
   readonly graceMs?: number;
   /**

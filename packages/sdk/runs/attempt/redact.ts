@@ -8,8 +8,8 @@ const REDACTED = "***";
  * the secret. That text is kept, as is the text after the secret, which often explains the failure.
  */
 const SECRETS = [
-  // URL credentials. A password may contain an unescaped slash. If only digits follow the colon, they're read as a port
-  // instead of a password.
+  // URL credentials. A password may contain an unescaped slash. But a number between the colon and a slash is read as a
+  // port, so `https://host:8080/@name` isn't redacted.
   /(:\/\/)(?:[^\s/?":[]*:(?!\d+\b|\s)(?:(?!:\/\/)[^@\n])*(?=@)(?:(?!:\/\/)\S)*|[^\s/?"]*)(?=@)/g,
   // Telegram, Discord, and Slack put tokens in the path.
   /(\/bot\d+:|\/api\/webhooks\/\d+\/|hooks\.slack\.com(?:\/\w+){1,4}\/)[\w-]+/g,

@@ -19,7 +19,7 @@ export type FinishedWithRelease = ReleasedWith<FinishReply["state"]>;
 export interface CombinedCommands<Call, Start extends Call, Started, End> {
   acquireAndBegin(request: Start, ...acquire: AcquireArguments): Promise<AcquiredWith<Started>>;
   finishAndRelease(request: End, ...release: ReleaseArguments): Promise<FinishedWithRelease>;
-  /** Cancels any attempt that a call started. Used when the call got no reply to its start request. */
+  /** Cancels any attempt that a call started. Used when the call fails after sending its start request. */
   withdrawStart(call: Call, options: RunOptions): Promise<unknown>;
 }
 

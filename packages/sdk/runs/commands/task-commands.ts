@@ -160,7 +160,7 @@ export interface RunRecord {
   readonly endedAt: number | null;
   readonly host: string | null;
   readonly metadata: Json | null;
-  /** The error. A successful run has one if its lease ended early, in which case another run may have overlapped. */
+  /** The error. A successful run has one if it outlasted its lease, in which case another run may have overlapped. */
   readonly error: string | null;
 }
 
