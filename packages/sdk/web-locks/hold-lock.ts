@@ -85,8 +85,8 @@ export function holdLock(
     if (settled) return;
     stop();
     reportLoss(why, cause);
-    // If the signal has aborted but the lease is still valid, the client is closing. Keep the lease so the callback can
-    // finish.
+    // If `lease.signal` has aborted but the lease is still valid, the client is closing. Keep the lease so the callback
+    // can finish.
     if (lease.signal.aborted && lease.remainingMs() > 0) return;
     // Stops the renewal, and releases the lease if it still exists.
     lease.release().catch(() => {});

@@ -45,8 +45,8 @@ export interface ProblemBody extends WaitFields {
 }
 
 /**
- * The permissions an API key or JWT can have: `acquire` (acquire and release locks), `read` (inspect and watch them),
- * `take-over` (steal them), and `admin` (force release them and manage keys).
+ * The permissions an API key or JWT can have: `locks:acquire` (acquire and release locks), `locks:read` (inspect and
+ * watch them), `locks:take-over` (steal them), and `locks:admin` (force release them and manage keys).
  */
 export const SCOPES = ["locks:acquire", "locks:read", "locks:take-over", "locks:admin"] as const;
 /** An API key or token permission. */

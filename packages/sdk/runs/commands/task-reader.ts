@@ -129,8 +129,8 @@ export async function inspectLocks(
 
 /**
  * Returns runs that are recorded as running but no longer hold their lock. A killed process records no outcome, so its
- * run could appear active for `lockAtMostForMs`. Checking the lock detects this much sooner, because the lease expires
- * first.
+ * run could appear active for `lockAtMostForMs`. Its lease expires much sooner, so checking the lock reveals that the
+ * run has ended.
  */
 async function endedRuns(
   store: Store,

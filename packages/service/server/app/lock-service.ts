@@ -19,8 +19,8 @@ const PATHS = ["/v1/*", "/healthz", "/metrics", "/openapi.json"];
 const SIGNED_PATHS = ["/v1/*", "/metrics"];
 
 /**
- * Creates the lock service as a Hono app with all API routes. Serve it standalone, or mount it: `app.route("/",
- * lockService(options))`.
+ * Creates the lock service as a Hono app with all API routes. Serve it standalone, or mount it:
+ * `app.route("/", lockService(options))`.
  *
  * @param options - The options, or a function that returns them from the request context. Use a function on Workers,
  * where bindings arrive with each request. Requests with equal options share service state.

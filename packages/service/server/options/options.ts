@@ -15,9 +15,9 @@ export interface LockServiceOptions {
    */
   readonly redis: { readonly url: string | undefined; readonly token: string | undefined };
   /**
-   * 3 to 9 independent Upstash REST databases that store the locks. Locks survive if a minority of them fail. Only
-   * exclusive locks are supported. Accounts, history, and jobs stay in `redis`. By default, locks are stored in
-   * `redis`.
+   * 3 to 9 independent Upstash REST databases that store the locks. Locks survive if a minority of these databases
+   * fail. Only exclusive locks are supported. Accounts, history, and jobs stay in `redis`. By default, locks are stored
+   * in `redis`.
    */
   readonly nodes?: readonly LockNode[];
   /** Quorum settings for `nodes`. All clients of these nodes must use the same settings. */

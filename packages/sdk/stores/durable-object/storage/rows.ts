@@ -69,7 +69,7 @@ export function writeRecord(
  * writes to every call. Instead, SQLite matches patterns against each row's text, which is much faster than decoding
  * the row.
  *
- * User input can't cause a false match. Each pattern contains a letter, a quote, and a colon in that order. That
+ * User input can't cause a false match. Each pattern contains a letter followed immediately by `":`. That
  * sequence occurs only at the end of a field name, because a quote inside a string is escaped. In the tasks section,
  * all user input is stored as strings. That isn't true of other sections, where users can choose field names, such as
  * in run metadata.
