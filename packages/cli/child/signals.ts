@@ -22,8 +22,8 @@ export class Signalled extends Error {
 /** Dispatches this process's signals to the current handler. */
 export interface Signals extends Disposable {
   /**
-   * Aborts when the first signal arrives, unless `takeOver` has installed a handler. The abort reason is a {@link
-   * Signalled}.
+   * Aborts when the first signal arrives, unless `takeOver` has installed a handler. The abort reason is a
+   * {@link Signalled}.
    */
   readonly waiting: AbortSignal;
   /**

@@ -27,9 +27,9 @@ const MAX_CHECKS = 20;
 const MAX_SPARE_MS = 250;
 
 /**
- * Runs the command while the lease is held. Sends SIGTERM as soon as the lease is lost, or when missed renewals leave
- * the lease with only `graceMs` to go. Sends SIGKILL `graceMs` later. This keeps the command from outliving its lease
- * even if the server doesn't respond.
+ * Runs the command while the lease is held. Sends SIGTERM as soon as the lease is lost or has only `graceMs` left,
+ * which happens if renewals fail or the lease nears its time limit. Sends SIGKILL `graceMs` later. This keeps the
+ * command from outliving its lease even if the server doesn't respond.
  *
  * @param lost - Describes the loss in the error message.
  * @throws Failure if the command can't start, or if it was stopped because the lease was lost or about to be lost.

@@ -20,8 +20,8 @@ export interface Client extends Locks, AsyncDisposable {
    */
   close(options: { readonly until?: AbortSignal | undefined }): Promise<void>;
   /**
-   * Waits up to 4 seconds, and only for callbacks whose results are stored (as with `once`). `await using` calls this
-   * overload.
+   * Without `until`, only callbacks whose results are stored (as with `once`) get time to finish, up to 4 seconds.
+   * `await using` calls this overload.
    */
   close(): Promise<void>;
 }

@@ -16,7 +16,7 @@ export function checkAtLeast(name: string, value: unknown, min: number): number 
 }
 
 /**
- * Rounds the delay first, because callers may pass a random delay that isn't an integer.
+ * Rounds and validates a delay. Callers may pass a random delay that isn't an integer.
  *
  * @throws HoldfastError `invalid-argument` unless `value` is a valid timer delay.
  */

@@ -93,7 +93,7 @@ export function planNodeDisasters(scene: NodeScene): void {
       };
       /**
        * Makes one server lose its data at the worst time:
-       * 1. Isolates a minority of the other servers.
+       * 1. Isolates a minority of the servers, leaving the chosen one reachable.
        * 2. Makes the chosen server lose its data, during or just after that outage.
        * 3. Soon after the chosen server can vote again, isolates the servers that weren't affected by steps 1 and 2.
        */

@@ -103,8 +103,8 @@ export class Redlock extends ErrorEmitter<"error"> {
   }
 
   /**
-   * Acquires the lock, runs `routine`, then releases the lock. The lock renews automatically for up to a day. If it's
-   * lost, the signal notifies the routine in time, so the routine's result is still returned.
+   * Acquires the lock, runs `routine`, and releases the lock even on error. The lock renews automatically for up to
+   * a day. If it's lost, the signal notifies the routine in time, so the routine's result is still returned.
    */
   using<T>(
     resources: string[],

@@ -95,8 +95,8 @@ export async function endLeases(
 
   const letFinish = () =>
     releaseExcept((lease) => lease.openWork > 0 || lease.followers.size > 0, { isTimeUp: false });
-  // A running callback gets CLEAN_UP_MS after it's asked to stop, even if the deadline had already passed by then. That
-  // can happen when several clients are closed in sequence with the same `until`.
+  // A running callback gets at least CLEAN_UP_MS after it's asked to stop, even if the deadline had already passed by
+  // then. That can happen when several clients are closed in sequence with the same `until`.
   const cleansUp = (lease: LeaseState) =>
     lease.storesResult || (lease.openWork > 0 && clock.now() < started + CLEAN_UP_MS);
   const letCleanUp = () => releaseExcept((lease) => cleansUp(lease) || isWriting(lease), { isTimeUp: true });

@@ -12,7 +12,7 @@ import { type AttemptTerms, type Claim, encodeQueueEntry, type Target } from "./
  */
 export type AcquireMode = "try" | "wait" | "barge" | "barge-try" | "barge-steal";
 
-/** Arguments for the `acquire` command. It fails if `maxWaiters` waiters are already queued (0 means no limit). */
+/** Arguments for the `acquire` command. It fails instead of queuing behind `maxWaiters` waiters (0 means no limit). */
 export type AcquireArguments = [
   target: Target,
   claim: Claim,

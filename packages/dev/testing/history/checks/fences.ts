@@ -98,8 +98,8 @@ interface Write {
 }
 
 /**
- * Checks that a resource that enforces fencing tokens never accepts a write if it has already accepted one with a
- * greater token. That's allowed only if the two leases can coexist. Writes without a token are ignored.
+ * Checks that a resource enforces fencing tokens. Once it accepts a write, it must reject writes with a lower token,
+ * unless the two leases can coexist. Writes without a token are ignored.
  */
 export const effects: Check = (history, _, report) => {
   const latest = new Map<string, { any?: Write; exclusive?: Write }>();

@@ -53,8 +53,8 @@ function byOwnRequest(states: readonly ServerState[], at: number, op: Operation)
 }
 
 /**
- * Checks that a release atomically grants the lock to the next waiter. The only exception is a release by a `fair:
- * false` client, which may leave the lock free. The exception ends `passedMs` after that waiter was first bypassed.
+ * Checks that a release atomically grants the lock to the next waiter. Only a `fair: false` client's release may leave
+ * the lock free, and only until `passedMs` after that waiter was first bypassed.
  */
 export const handOn: Check = perName(({ history, name, states, served }, measures, report) => {
   const { handsOn, passedMs = 0, toleranceMs } = measures;
