@@ -32,7 +32,7 @@ async function main(): Promise<number> {
 /** @returns the exit code, once all child processes have exited. */
 async function start({ gatewayPort, workerPort, once }: StartOptions, ending: AbortSignal): Promise<number> {
   print("Starting the gateway and the lock service …");
-  // Import the built gateway instead of its source, because the build can start its database on any Node version.
+  // Import from dist. Unlike the source, the compiled gateway can start its database on any Node version.
   const { startGateway }: typeof Gateway = await import(new URL("../dist/gateway.js", import.meta.url).href);
   const gateway = await startGateway({ host: HOST, port: gatewayPort, tokens: TOKEN });
   await using _gateway = { [Symbol.asyncDispose]: () => gateway.close() };

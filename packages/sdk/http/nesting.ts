@@ -75,7 +75,10 @@ export function recordResponse(answer: unknown, wrapper: object, request: Reques
   responses.set(coreOf(answer), { wrapper, request });
 }
 
-/** If another wrapper produced this response for the same `Idempotency-Key`, returns the kind of request it handled. */
+/**
+ * If another wrapper produced this response for the same `Idempotency-Key`, returns whether that wrapper handled a copy
+ * of this request or a request to another route.
+ */
 export function findInnerRequest(
   answer: unknown,
   wrapper: object,

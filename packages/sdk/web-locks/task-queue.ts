@@ -2,8 +2,8 @@
 export interface Contender {
   readonly name: string;
   /**
-   * The highest fencing token among this manager's requests that stole the lock, or 0. May be set before this request's
-   * own grant arrives.
+   * The highest fencing token of any request that stole this lock through the same manager, or 0 if none has. May be
+   * set before this request's own grant arrives.
    */
   stolenBy: number;
   /** Called when `stolenBy` changes. Unset until the lock is held. */

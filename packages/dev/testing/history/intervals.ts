@@ -113,7 +113,7 @@ export class FaultIndex {
     );
   }
 
-  /** Whether a client or server fault may have had effects between `from` and `to`. */
+  /** Whether a client or server fault may have affected this client between `from` and `to`. */
   felt(client: string, from: number, to: number, aftermathMs: number): boolean {
     return (
       this.#feltAsUsual(client).overlap(from - aftermathMs, to) ||

@@ -41,7 +41,7 @@ export interface ServiceResponse {
 export type Transport = ReturnType<typeof createTransport>;
 
 export interface TransportOptions {
-  /** Ends with a slash. If the caller passed a relative URL and there's no page, this is only a path. */
+  /** Ends with a slash. A relative URL stays a bare path if there's no browser page to resolve it against. */
   readonly url: string;
   readonly fetch: typeof globalThis.fetch;
   readonly tokens: Tokens;

@@ -138,7 +138,7 @@ function classify(line: string): (Rule & { readonly match: string; readonly rest
 
 export function findRetryReason(line: string): Rule["retry"] {
   const rule = classify(line);
-  // An unknown error may have stopped the script partway through.
+  // An unknown error may have stopped the script partway through, so retry to let it finish.
   return rule ? rule.retry : "status";
 }
 

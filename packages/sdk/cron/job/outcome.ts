@@ -103,8 +103,8 @@ export function toOutcome<T>(
       const { remembered, attempt, endedAt, waited } = runResult;
       const result = decodeResult(runResult.result, runResult.resultTypes) as T | undefined;
       if (waited) return { outcome: "waited", result, remembered, attempt };
-      // A call that's off schedule can find the success of an unrelated, scheduled run. That can't happen if the
-      // occurrence has no `scheduledAt`, so in that case the success must come from a duplicate of this call.
+      // An off-schedule call can match an unrelated scheduled run that succeeded. Without `scheduledAt`, a call can
+      // only match a duplicate of itself.
       const isDuplicate =
         run.occurrence.scheduledAt === undefined || Math.abs(wallMs - endedAt) < DUPLICATE_WINDOW_MS;
       return {

@@ -33,7 +33,7 @@ function Ttl.try_create(key, dump, ttl_ms)
   return Reply.is_ok(redis.pcall('RESTORE', key, Form.digits(ttl_ms), dump))
 end
 
--- Creates a key with a TTL on any server. If the key exists, only sets the TTL.
+-- Creates a key with a TTL, even if the server rejects RESTORE. If the key exists, only sets the TTL.
 function Ttl.create(key, dump, ttl_ms)
   local reply = redis.pcall('RESTORE', key, Form.digits(ttl_ms), dump)
   if Reply.is_ok(reply) then return end
