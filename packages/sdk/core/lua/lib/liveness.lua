@@ -52,8 +52,8 @@ function Liveness.is_present(lock, waiter)
   return lock.caller ~= nil and Waiter.is_same_client(lock.caller, waiter)
 end
 
--- Returns true if the waiter's channel definitely has no subscriber, and false if unsure. Checks by publishing
--- a notification and seeing whether anyone receives it. `search` is the current find_absent call's state.
+-- Returns true if the waiter's channel definitely has no subscriber, and false if unsure. Checks by
+-- publishing a notification and seeing whether anyone receives it. `search` is find_absent's state.
 local function has_no_subscriber(lock, search, waiter)
   if not Notifications.expects_subscriber(waiter) then return false end
   if search.silent_channels[waiter.channel] then return true end
