@@ -78,7 +78,6 @@ export interface OwnDatabase {
   readonly emit: Emit;
 }
 
-/** State shared by all of a client's calls. */
 export interface Context<Commands = CronCommands> {
   readonly commands: Commands;
   /** Jobs only need exclusive locks, so this may be a subset of the backend's lock methods. */
@@ -93,12 +92,11 @@ export interface Context<Commands = CronCommands> {
   readonly open: OpenRuns;
 }
 
-/** The context for `once`. Omits job commands, which would pull the schedule parser into the bundle. */
+/** Omits job commands, which would pull the schedule parser into the bundle. */
 export type TaskContext = Context<TaskCommands>;
 
 const CLIENT_OPTIONS: readonly string[] = ["host", "onEvent", "waitUntil", "clock"];
 
-/** Creates a store-backed client's context. `apiName` is the name of the public function that was called. */
 export function createStoreContext<Commands extends TaskCommands>(
   apiName: string,
   options: StoreContextOptions,
@@ -131,7 +129,6 @@ export function createStoreContext<Commands extends TaskCommands>(
   return { ...context, database: { store, namespace, locks: mutexes, emit: emitter(rest.onEvent) } };
 }
 
-/** Like `createStoreContext`, for any backend. */
 export function backendContext(apiName: string, backend: CronBackend, options: CronClientOptions): Context {
   checkKnown(backend, ["commands", "locks"], "backend option");
   return createContext(apiName, backend, checkKnown(options, CLIENT_OPTIONS, `${apiName} option`));

@@ -23,7 +23,6 @@ export interface InspectsLocks {
   inspect(name: string): Promise<LockState>;
 }
 
-/** Reads task records, using as many script calls as needed. */
 export type ReadTasks = (
   tasks: readonly Task[],
   results: boolean,

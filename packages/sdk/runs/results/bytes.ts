@@ -1,4 +1,3 @@
-/** Node's `Buffer`, if the runtime provides it. */
 export function nodeBuffer():
   | { isBuffer(value: unknown): boolean; from(bytes: ArrayLike<number>): Uint8Array }
   | undefined {

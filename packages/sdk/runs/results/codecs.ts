@@ -1,6 +1,5 @@
 import { type Bytes, fromBase64, nodeBuffer, toBase64 } from "./bytes.ts";
 
-/** Converts a non-JSON type to and from a JSON-compatible value. */
 export interface Codec {
   matches(value: unknown): boolean;
   /** A lower bound on the JSON length, for values that are expensive to encode. */
@@ -59,7 +58,6 @@ export const LEGACY_CODECS: Codecs = {
   },
 };
 
-/** A buffered response, which decodes to a `Response`. */
 export class BufferedResponse {
   readonly init: ResponseInit;
   readonly body: Uint8Array<ArrayBuffer> | null;
@@ -86,7 +84,6 @@ const VIEWS = [
   "DataView",
 ];
 
-/** The full set of codecs, which adds responses and base64 encoding for all binary types. */
 export const FULL_CODECS: Codecs = /* @__PURE__ */ fullCodecs();
 
 function fullCodecs(): Codecs {

@@ -1,7 +1,5 @@
 import { onAbort } from "../../core/abort.ts";
 
-// Reads responses so `idempotent` and `once` can store them.
-
 type Bytes = Uint8Array<ArrayBuffer>;
 type Stream = ReadableStream<Bytes>;
 
@@ -64,7 +62,7 @@ const TRANSFER_HEADERS = [
 /** Frameworks copy cookies into custom headers, such as Next.js's `x-middleware-set-cookie`. */
 const COOKIE_HEADER = /(^|-)cookie2?$/;
 
-/** Returns the headers to replay. Cookies are excluded because they belong to the first caller. */
+/** Cookies are excluded because they belong to the first caller. */
 export function headersToStore({ headers, url }: Pick<Response, "headers" | "url">): [string, string][] {
   // A response with a URL came from `fetch`, which already decompressed the body.
   const notStored = url === "" ? TRANSFER_HEADERS : [...TRANSFER_HEADERS, "content-encoding"];

@@ -4,13 +4,11 @@ import { type Codecs, FULL_CODECS, LEGACY_CODECS } from "./codecs.ts";
 // Results are stored as JSON. Values that JSON would change, such as a Date or BigInt, are listed separately by path
 // and type, so legacy builds that ignore the list can still read plain JSON.
 
-/** A result in its stored form. */
 export interface StoredResult {
   /** `null` if the result is `undefined` or can't be stored. */
   readonly json: string | null;
   /** The type list as JSON, unless it's empty. */
   readonly types?: string | undefined;
-  /** Why the result cannot be stored. */
   readonly refusal?: string | undefined;
 }
 
@@ -48,8 +46,8 @@ export function unstorableResult(error: unknown): StoredResult {
 const MAX_TYPES_LENGTH = 1_000_000;
 
 /**
- * Traversal state. Traversal stops at the size limits because walking all of a large result would block the thread and
- * delay lease renewal.
+ * Traversal stops at the size limits because walking all of a large result would block the thread and delay lease
+ * renewal.
  */
 interface Walk {
   readonly codecs: readonly [string, Codecs[string]][];
@@ -141,11 +139,7 @@ function className(value: { readonly [Symbol.toStringTag]?: string }): string {
   return value[Symbol.toStringTag] ?? value.constructor.name;
 }
 
-/**
- * Restores a stored result.
- *
- * @throws HoldfastError `unavailable` if it can't be decoded, which means something else wrote the record.
- */
+/** @throws HoldfastError `unavailable` if the result can't be decoded, which means something else wrote the record. */
 export function decodeResult(json: string | null, types?: string): unknown {
   if (json === null) return undefined;
   try {

@@ -17,7 +17,6 @@ export type StoredThrow = ThrownAnswer &
     | { readonly form: "sveltekit" }
   );
 
-/** Represents the result of a function that threw a redirect or 404. */
 export class ThrownSuccess {
   readonly thrown: unknown;
   readonly stored: StoredThrow;
@@ -38,7 +37,6 @@ const NEXT_NOT_FOUND: readonly unknown[] = ["NEXT_HTTP_ERROR_FALLBACK;404", "NEX
 /** Set by React Router's `redirectDocument()` and `replace()`. Other headers, such as cookies, aren't stored. */
 const NAVIGATION_HEADERS = ["x-remix-reload-document", "x-remix-replace"];
 
-/** Wraps a thrown redirect or 404. Returns `undefined` for anything else. */
 export function asThrownSuccess(thrown: unknown): ThrownSuccess | undefined {
   if (typeof thrown !== "object" || thrown === null) return undefined;
   const stored = describeNext(thrown) ?? describeResponse(thrown) ?? describeSvelteKit(thrown);

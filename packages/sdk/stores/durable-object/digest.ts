@@ -1,7 +1,7 @@
 import { sha1 } from "@noble/hashes/legacy.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 
-/** Returns the SHA-1 in hex. Avoids `crypto.subtle` because commands must run synchronously. */
+/** Avoids `crypto.subtle` because commands must run synchronously. */
 export function digest(text: string): string {
   return bytesToHex(sha1(utf8ToBytes(text)));
 }

@@ -30,7 +30,7 @@ export function checkBinding(binding: HoldfastBinding | undefined): asserts bind
   );
 }
 
-/** The error for a non-Holdfast response. A development server sends 503 if it can't find the Worker. */
+/** A development server sends 503 if it can't find the Worker. */
 export function wrongAnswer(status: number, text: string, body: string): HoldfastError {
   if (status !== 503) return wrongClass(`it returned HTTP ${status}`);
   const answered = withExplanation(
@@ -64,7 +64,6 @@ interface ObjectError extends Error {
 const FREE_TIER = /Exceeded allowed .* free tier/i;
 const SPENDING_CAP = /Exceeded the account's spending cap/i;
 
-/** Whether a free plan quota or a paid account's spending cap was exceeded. */
 export function isQuotaFailure(error: unknown): boolean {
   const message = String(Object(error).message ?? error);
   return FREE_TIER.test(message) || SPENDING_CAP.test(message);

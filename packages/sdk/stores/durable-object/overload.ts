@@ -24,7 +24,6 @@ const HOLDERS_COMMANDS: readonly Call["command"][] = [
 
 interface Overload {
   readonly at: number;
-  /** The runtime's explanation, for the calls that are rejected without being sent. */
   readonly explanation: string;
 }
 

@@ -23,7 +23,6 @@ export function versionHeaders(): Record<string, string> {
   return { [VERSION_HEADER]: String(PROTOCOL_VERSION) };
 }
 
-/** The protocol version, or 0 if the header is missing. */
 export function versionOf({ headers }: Request | Response): number {
   return Number(headers.get(VERSION_HEADER)) || 0;
 }

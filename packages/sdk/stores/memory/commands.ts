@@ -25,8 +25,8 @@ import { forceRelease, resize } from "./lock/operate.ts";
 import { acquireAndRead, writeAndRelease } from "./update.ts";
 
 /**
- * All commands by name. Arguments and replies are plain data because they're also sent between a Worker and its Durable
- * Object. Changing them changes that protocol (`durable-object/protocol.ts`).
+ * Arguments and replies are plain data because they're also sent between a Worker and its Durable Object. Changing them
+ * changes that protocol (`durable-object/protocol.ts`).
  */
 export const COMMANDS = {
   acquire,
@@ -80,7 +80,6 @@ export const COMMANDS = {
 
 export type Commands = typeof COMMANDS;
 
-/** A command and its arguments, except the `Step` argument, which `execute` supplies. */
 export interface Call {
   readonly namespace: string;
   readonly command: keyof Commands;

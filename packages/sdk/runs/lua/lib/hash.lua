@@ -59,7 +59,6 @@ function Hash.read(key, fields)
   return decode(fields, { unpack(values, 2) })
 end
 
--- Writes only the fields in `changes`, in a single command.
 function Hash.write(key, fields, changes)
   local names_and_values = {}
   for _, field in ipairs(fields) do

@@ -155,15 +155,14 @@ function Task.has_shared_result(task)
   return task.shared_attempt > 0 and task.shared_attempt == Task.ended_attempt(task)
 end
 
--- Returns the types of the retained or shared result, or "".
 function Task.types_of_result(task)
   if task.state == 'succeeded' then return task.result_types or '' end
   if Task.has_shared_result(task) then return task.shared_types end
   return ''
 end
 
--- Returns the fields for a new attempt. Omits `error` because `once` calls that waited for the previous
--- attempt still need it. `start`: { fence, round, lock, lock_at_most_ms, fingerprint }.
+-- Omits `error` because `once` calls that waited for the previous attempt still need it. `start`: { fence,
+-- round, lock, lock_at_most_ms, fingerprint }.
 function Task.next_attempt(task, start)
   local attempt = {
     state = 'running',
@@ -209,8 +208,8 @@ function Task.classify_outcome(task, outcome)
   return 'ignored'
 end
 
--- Commits an attempt's outcome. `outcome` has the fields below plus `keep_ms`. A success retained for 0 ms
--- leaves the task idle, so the next call from any Holdfast version runs again.
+-- `outcome` has the fields below plus `keep_ms`. A success retained for 0 ms leaves the task idle, so the
+-- next call from any Holdfast version runs again.
 function Task.record_outcome(task, outcome)
   local ttl_ms = outcome.keep_ms
   local changes = {
@@ -247,8 +246,8 @@ function Task.without_latest_attempt(task)
   return 'failed', attempts
 end
 
--- Records that an attempt never ran. Keeps the attempt's fencing token and round, so that its start request
--- is rejected as stale if it arrives late.
+-- Keeps the attempt's fencing token and round, so that its start request is rejected as stale if it arrives
+-- late.
 function Task.record_withdrawal(task, attempt, ttl_ms)
   local state, attempts = task.state or 'idle', task.attempts
   if Task.is_same_attempt(attempt, task) then

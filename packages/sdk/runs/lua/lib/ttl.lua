@@ -27,8 +27,7 @@ local function create_without_restore(key, dump, ttl_ms)
   if reply ~= 1 then redis.call('HSET', key, '-', '') end
 end
 
--- Creates the key with a TTL. `dump` is Ttl.HASH or Ttl.SET. Returns false if the key exists or the server
--- rejects RESTORE.
+-- `dump` is Ttl.HASH or Ttl.SET. Returns false if the key exists or the server rejects RESTORE.
 function Ttl.try_create(key, dump, ttl_ms)
   return Reply.is_ok(redis.pcall('RESTORE', key, Form.digits(ttl_ms), dump))
 end

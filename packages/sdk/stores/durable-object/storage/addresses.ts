@@ -36,7 +36,7 @@ export function addressOf(table: TableName, key: string): number {
   return sectionOf(table).start + hash * MAX_PARTS;
 }
 
-/** A table's address range. `end` is exclusive. */
+/** `end` is exclusive. */
 export function sectionOf(table: TableName): { readonly start: number; readonly end: number } {
   const start = SECTIONS[table] * SECTION_SIZE;
   return { start, end: start + SECTION_SIZE };

@@ -54,7 +54,6 @@ export class OpenRecord {
     return this.#contents.fence;
   }
 
-  /** Returns unexpired entries. */
   entries(): Entry[] {
     return this.#contents.entries.filter(({ value }) => value.keptUntil >= this.#now);
   }

@@ -48,7 +48,6 @@ export function readRecord(storage: Storage, address: number): StoredRecord | un
   return first && { version: first.version, text: rows.map(({ text }) => text).join(""), parts: rows.length };
 }
 
-/** `oldParts` is the record's previous row count. */
 export function writeRecord(
   storage: Storage,
   address: number,
@@ -124,7 +123,7 @@ function readIds(storage: Storage, start: number, end: number, count: number) {
   return summary as Summary;
 }
 
-/** The first `count` records from `start`. `keptUntil` is `null` for records that never expire. */
+/** `keptUntil` is `null` for records that never expire. */
 export function listExpiries(storage: Storage, start: number, count: number) {
   return query<{ address: number; keptUntil: number | null }>(
     storage,
@@ -135,7 +134,6 @@ export function listExpiries(storage: Storage, start: number, count: number) {
   );
 }
 
-/** Deletes a record's rows, except the first `keptParts`. */
 export function deleteRecord(storage: Storage, address: number, keptParts = 0): void {
   query(storage, "DELETE FROM holdfast WHERE id >= ? AND id < ?", address + keptParts, address + MAX_PARTS);
 }

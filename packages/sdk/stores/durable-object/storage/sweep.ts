@@ -19,12 +19,11 @@ const MAX_PAUSE_MS = DAY_MS;
 /** Commands are blocked while a batch is swept. */
 const BATCH_RECORDS = 1000;
 
-/** Schedules a sweep if none is pending. Call after a write. */
+/** Call after a write. */
 export async function ensureSweep(storage: Storage, now: number): Promise<void> {
   if ((await storage.getAlarm()) === null) await storage.setAlarm(now + MIN_PAUSE_MS);
 }
 
-/** Deletes expired records, and sets the alarm if others will expire later. */
 export async function sweep(storage: Storage, now: number): Promise<void> {
   let firstExpiry = Number.POSITIVE_INFINITY;
   for (let start = 0, hasMore = true; hasMore; ) {

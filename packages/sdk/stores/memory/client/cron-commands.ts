@@ -8,7 +8,7 @@ import type { Reading, RunningAttempt } from "../jobs/running.ts";
 import { KEEP_MS } from "../lock/lock.ts";
 import { sender } from "./send.ts";
 
-/** Job and `once` commands for one namespace. Pass `locks` if the runs' locks are in another store. */
+/** Pass `locks` if the runs' locks are in another store. */
 export function cronCommands(
   store: Store,
   namespace: string,
@@ -24,10 +24,6 @@ export function cronCommands(
     return holders.every((holder) => holder.fence !== fence);
   }
 
-  /**
-   * Sends a command, then checks the lease of each running attempt in the reply. If any were lost, sends the command
-   * again with those attempts' IDs.
-   */
   async function read<T>(options: RunOptions, request: (lost: string[]) => Promise<Reading<T>>): Promise<T> {
     const { answer: reply, running } = await request([]);
     const isLost = await Promise.all(running.map((attempt) => hasLostLease(attempt, options)));

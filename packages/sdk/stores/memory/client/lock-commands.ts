@@ -6,11 +6,9 @@ import type { Emit, Verb } from "../../../core/events.ts";
 import type { Store } from "../../../core/store/store.ts";
 import { type Send, sender } from "./send.ts";
 
-/** Lock commands for one namespace. */
 export function lockCommands(store: Store, namespace: string, emit: Emit): StoreCommands {
   const send = sender(store, namespace);
 
-  /** Sends a command whose retries are reported as events about these locks. */
   function sendAs(during: Verb, locks: readonly (string | { readonly name: string })[]): Send {
     const names = locks.map((lock) => (typeof lock === "string" ? lock : lock.name));
     return (command, args, options) => send(command, args, withEvents(options, emit, names, during));

@@ -17,7 +17,6 @@ export type Send = <Name extends keyof Commands>(
   options: RunOptions,
 ) => Promise<ReturnType<Commands[Name]>>;
 
-/** Sends a namespace's commands to a `commandStore`, which may be wrapped. */
 export function sender(store: Pick<Store, "run">, namespace: string): Send {
   return async (command, args, options) => {
     const call = { namespace, command, args };
