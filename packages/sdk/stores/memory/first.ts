@@ -2,7 +2,6 @@ import type { FirstRequest } from "../../first/commands/first-command.ts";
 import { openTable, type Step } from "./database/database.ts";
 import type { Table } from "./database/table.ts";
 
-/** The first `isFirst` call for a key. */
 export interface First {
   readonly callId: string;
   readonly keptUntil: number;

@@ -46,7 +46,7 @@ function storeOnTestClock(database: MemoryDatabase): StoreWithClock {
   return { ...store, run: (...request) => store.run(...request).finally(afterCommand), sharedClock };
 }
 
-/** Wraps a database in a store. `now` returns integer milliseconds since the epoch. */
+/** `now` returns integer milliseconds since the epoch. */
 export function storeOver(database: MemoryDatabase, now: () => number): Store {
   return {
     ...commandStore("memoryStore()", async (call, { signal, onSend }) => {

@@ -19,7 +19,6 @@ function hasFakeTimers(): boolean {
   return setTimeout !== platformSetTimeout;
 }
 
-/** Simultaneous readings of the test clock and `Date`, with the `setTimeout` in use. */
 interface Reading {
   readonly setTimeout: unknown;
   readonly at: number;

@@ -31,7 +31,6 @@ export interface WritingLease extends Claim {
   readonly fence: number;
 }
 
-/** A write's result, stored for retries. */
 interface Receipt {
   readonly status: WriteStatus;
   readonly keptUntil: number;

@@ -2,7 +2,6 @@
 // the token back sees data at least as recent as that response. The token from acquiring a lock therefore lets the
 // client read the previous holder's writes.
 
-/** The built-in requester's sync token fields. */
 export interface SyncingRequester {
   readonly readYourWrites?: boolean;
   readonly upstashSyncToken?: string;

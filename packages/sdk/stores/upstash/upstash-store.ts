@@ -102,16 +102,12 @@ function checkCredentials(requester: Requester): void {
     );
 }
 
-/** Returns the bearer token, or an empty string for a custom requester. */
 function findToken(requester: Requester): string {
   const { headers } = requester as { headers?: Readonly<Record<string, string>> };
   return /^Bearer (.+)$/.exec(headers?.authorization ?? "")?.[1] ?? "";
 }
 
-/**
- * Sends a single command directly and multiple commands as a pipeline. `fetch` errors other than network failures are
- * rethrown.
- */
+/** `fetch` errors other than network failures are rethrown. */
 function sendOver(requester: Requester): Transport["send"] {
   return async (commands, signal) => {
     const [single = [], ...others] = commands;
@@ -145,7 +141,6 @@ function decodeError(thrown: unknown, sent: Sent): SendOutcome {
   return fetchFailure(thrown, sent);
 }
 
-/** The built-in requester's endpoint settings. */
 interface HttpClient {
   readonly baseUrl?: string;
   readonly hasCredentials?: boolean;

@@ -22,7 +22,7 @@ export interface KeyPage {
 /** Each write checks this many values for expiration. Otherwise, values that are never read would stay forever. */
 const SWEPT_PER_WRITE = 2;
 
-/** An in-memory table. It doesn't use timers, so it won't keep the process alive. */
+/** The table doesn't use timers, so it won't keep the process alive. */
 export class MapTable<Value extends Expiring> implements Table<Value> {
   readonly #values: Map<string, Value>;
   readonly #now: number;
@@ -55,7 +55,6 @@ export class MapTable<Value extends Expiring> implements Table<Value> {
     };
   }
 
-  /** Deletes the first value if it has expired, and otherwise moves it to the end. */
   #sweepOldest(): void {
     const [key] = this.#values.keys();
     if (key === undefined) return;

@@ -24,7 +24,6 @@ import {
 
 const MAX_CALLS = 16;
 
-/** If there's work to do, tries to acquire the lock and start an attempt. */
 export function acquireAndBeginJob(
   step: Step,
   { wouldQueue, ...delivery }: ArrivalRequest,

@@ -42,7 +42,6 @@ export function finish(step: Step, request: FinishAsk): FinishReply {
   return { state: "recorded", now: endedAt };
 }
 
-/** Decides how to handle an attempt's reported outcome. */
 export function classifyOutcome(
   task: TaskState,
   outcome: Pick<FinishAsk, "fence" | "round" | "state">,
@@ -70,7 +69,7 @@ interface Outcome
 /** How long a result that isn't retained stays available to waiting calls. */
 const SHARED_FOR_MS = 60_000;
 
-/** Records an attempt's outcome. A success with `keepForMs: 0` leaves the task idle, so the next call runs again. */
+/** A success with `keepForMs: 0` leaves the task idle, so the next call runs again. */
 export function recordOutcome(step: Step, task: TaskState, outcome: Outcome, endedAt: number): void {
   const { state, fence, round, result, resultTypes, remembered, error } = outcome;
   Object.assign(task, { state, latest: { fence, round }, endedAt, result, resultTypes, remembered, error });

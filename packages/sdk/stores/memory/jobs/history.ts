@@ -15,7 +15,6 @@ export function histories(step: Step): Table<History> {
   return openTable(step, "histories");
 }
 
-/** Adds an entry for a delivery, ignoring duplicates. */
 export function addRun(
   step: Step,
   { task, scheduledAt, host, metadata }: BeginAsk,

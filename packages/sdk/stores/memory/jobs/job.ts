@@ -48,7 +48,6 @@ export function jobs(step: Step): Table<Job> {
   return openTable(step, "jobs");
 }
 
-/** Gets or creates the job, and retains it for at least `keepMs`. */
 export function keepJob(step: Step, name: string, keepMs: number): Job {
   const job = jobs(step).get(name) ?? newJob();
   job.keptUntil = Math.max(job.keptUntil, step.now + keepMs);
@@ -61,7 +60,7 @@ export function credibleTime({ now }: Step, { scheduledAt }: BeginAsk): number |
   return scheduledAt === null ? null : Math.min(scheduledAt, now + MAX_EARLY_MS);
 }
 
-/** Records that one of the job's occurrences started. `keepMs` is the history retention period. */
+/** `keepMs` is the history retention period. */
 export function recordStart(
   step: Step,
   name: string,

@@ -33,7 +33,6 @@ import {
 // `once` starts an attempt in the request that acquires its lock, and finishes the attempt in the request that releases
 // the lock. Waiting calls don't queue. They're all notified when an attempt ends, and then they read its result.
 
-/** Responds from the key's stored state if possible. Otherwise, tries to acquire the lock and start an attempt. */
 export function acquireAndBegin(
   step: Step,
   ask: OnceBeginRequest,

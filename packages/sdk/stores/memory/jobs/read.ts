@@ -83,7 +83,6 @@ function withTrueState(step: Step, run: RunRecord, hasEnded: HasEnded): RunRecor
 
 const JOBS_PER_PAGE = 50;
 
-/** Returns a page of jobs that match the prefix and have a schedule or runs. */
 export function readJobs(
   step: Step,
   { prefix, cursor, limit }: Parameters<CronCommands["jobs"]>[0],

@@ -8,7 +8,7 @@ import type { TaskState } from "./task.ts";
 // Replies from `begin` that don't start an attempt. If the client will give up after the reply, the skip is recorded in
 // the job's history.
 
-/** A request with its task and job. `once` keys have no job. */
+/** `once` keys have no job. */
 export interface Delivery {
   readonly step: Step;
   readonly ask: StoreBeginRequest;

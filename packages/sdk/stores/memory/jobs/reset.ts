@@ -4,7 +4,6 @@ import { endRun } from "./history.ts";
 import type { HasEnded } from "./running.ts";
 import { findTask, runId } from "./task.ts";
 
-/** Lets a task run again and resets its attempt count. */
 export function reopen(step: Step, id: Task, force: boolean, hasEnded: HasEnded): Reopened {
   const task = findTask(step, id);
   if (!task) return "unknown";

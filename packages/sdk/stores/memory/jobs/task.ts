@@ -160,7 +160,6 @@ export function compareAttempts(one: AttemptId, other: AttemptId): number {
   return one.fence - other.fence || one.round - other.round;
 }
 
-/** An attempt's ID in the job history. */
 export function runId({ fence, round }: AttemptId): string {
   return `${fence}.${round}`;
 }

@@ -6,7 +6,6 @@ export function findHolder(lock: Lock, attempt: string): Holder | undefined {
   return lock.holders.find((holder) => holder.attempt === attempt);
 }
 
-/** Returns an attempt's lease if the owner token matches. */
 export function findOwnLease(lock: Lock, { attempt, owner }: Claim): Holder | undefined {
   const holder = findHolder(lock, attempt);
   return holder?.owner === owner ? holder : undefined;
@@ -25,7 +24,7 @@ export function nextFence(lock: Lock, now: number): number {
   return Math.max(lock.fence + 1, now * 1000);
 }
 
-/** Raises a lease's token to at least `fence`. Later acquisitions get a higher token. */
+/** Later acquisitions get a higher token. */
 export function raiseFence(lock: Lock, holder: Holder, fence: number): void {
   holder.fence = Math.max(holder.fence, fence);
   lock.fence = Math.max(lock.fence, fence);
@@ -62,7 +61,7 @@ export function endLease(lock: Lock, holder: Holder, outcome: "released" | "brok
   remember(lock, holder.attempt, outcome);
 }
 
-/** Removes and returns expired leases. The lock stays unavailable for the duration of any lock delay. */
+/** The lock stays unavailable for the duration of any lock delay. */
 export function expireLeases(lock: Lock, now: number): Holder[] {
   const expired = lock.holders.filter(({ expiresAt }) => expiresAt <= now);
   for (const holder of expired) {
@@ -83,7 +82,6 @@ export function freeAt(lock: Lock, now: number): number {
   return byExpiry(lock.holders)[0]?.expiresAt ?? now;
 }
 
-/** Details for a caller that couldn't acquire the lock. */
 export function describeBusy(lock: Lock, now: number): Busy {
   const grantedAt = Math.floor(lock.fence / 1000);
   return { freeInMs: freeAt(lock, now) - now, heldForMs: Math.max(now - grantedAt, 0) };

@@ -9,7 +9,6 @@ import { byExpiry, usedWeight } from "./holders.ts";
 import { findLock, type Holder, readLock, type Waiter } from "./lock.ts";
 import { advance, hasTimedOut, isAbsent, listQueue } from "./queue.ts";
 
-/** Returns a lock's state, with up to `limit` holders and `limit` waiters. */
 export function inspect(step: Step, name: string, limit: number): InspectReply {
   const lock = readLock(step, name);
   advance(step, lock);

@@ -75,7 +75,6 @@ export type Outcome = "released" | "broken" | "broke-a-lease" | "broke-nothing" 
 export const KEEP_MS = 60_000;
 const MAX_OUTCOMES = 16;
 
-/** Returns the lock, or `undefined` if the name is unknown or a latch. */
 export function findLock(step: Step, name: string): Lock | undefined {
   const found = names(step).get(name);
   return found?.kind === "latch" ? undefined : (found as Lock | undefined);
@@ -95,7 +94,7 @@ export function readLock(step: Step, name: string): Lock {
 }
 
 /**
- * Gets or creates the target lock. The first caller determines its kind.
+ * The first caller determines the lock's kind.
  *
  * @throws HoldfastError `kind-mismatch` if the name is in use as a different kind.
  */
@@ -146,7 +145,6 @@ function unusedLock(now: number): Lock {
   });
 }
 
-/** Adds a computed `keptUntil`. */
 export function withLifetime(state: Omit<Lock, "keptUntil">): Lock {
   return {
     ...state,

@@ -28,7 +28,7 @@ export function forceRelease(step: Step, name: string, call: string, only: strin
   return broken.length > 0;
 }
 
-/** Changes a semaphore's permit count, including for waiters. Existing leases remain even if they no longer fit. */
+/** Existing leases remain even if they no longer fit. */
 export function resize(step: Step, target: Target, call: string): void {
   const lock = openLock(step, target);
   if (lock.outcomes.has(call)) return;

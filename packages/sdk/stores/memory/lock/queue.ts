@@ -19,7 +19,6 @@ export function advance(step: Step, lock: Lock, caller?: Waiter): void {
   tellWatchers(step, lock, caller);
 }
 
-/** Returns the waiters in the order they'll be served. */
 export function listQueue(lock: Lock): Waiter[] {
   return lock.waiters.filter((waiter) => !waiter.isSkipped);
 }
@@ -38,7 +37,6 @@ export function leaveQueue(lock: Lock, attempt: string): void {
   lock.waiters = lock.waiters.filter((waiter) => waiter.claim.attempt !== attempt);
 }
 
-/** Whether the waiter is still queued after its `waitMs` has elapsed. */
 export function hasTimedOut({ since, terms }: Waiter, now: number): boolean {
   return terms.placeMs > 0 && since + terms.placeMs < now;
 }

@@ -44,7 +44,6 @@ export function nodeRedisStore(client: NodeRedisClient, options: NodeRedisStoreO
   return tcpStore(nodeRedisConnection(client, detectKind(client)), options);
 }
 
-/** Per-command overrides for the client's options. */
 interface CommandOptions {
   readonly abortSignal: AbortSignal;
   readonly typeMapping: object;
@@ -80,7 +79,6 @@ interface NodeRedisCluster extends NodeRedisClient {
   nodeClient(master: Master): Promise<NodeRedisNode> | NodeRedisNode;
 }
 
-/** Behavior that varies by client type. */
 interface Kind {
   /** Does not add the key prefix. */
   readonly send: Send;

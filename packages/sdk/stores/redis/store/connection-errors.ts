@@ -34,7 +34,6 @@ export function noteError(client: object, error: unknown): void {
   if (typeof reason?.code === "string" && !("command" in reason)) latestErrors.set(client, reason);
 }
 
-/** Unwraps an ioredis cluster error. */
 export function nodeErrorOf(error: unknown): (Error & { readonly code?: unknown }) | undefined {
   return ((error as { lastNodeError?: unknown } | undefined)?.lastNodeError ?? error) as Error | undefined;
 }

@@ -41,7 +41,6 @@ export interface Connection {
   readonly openSubscriber?: OpenSubscriber;
 }
 
-/** Returns a key's hash slot after applying the client's prefix. */
 export function slotOf({ keyPrefix }: Connection, key: string): number {
   return calculateSlot(keyPrefix + key);
 }

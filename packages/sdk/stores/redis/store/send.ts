@@ -70,7 +70,6 @@ function isSubscribed(message: string): boolean {
   return /only \(P(\|S)?\)SUBSCRIBE|in subscriber mode/.test(message);
 }
 
-/** Creates the error for a client that can't currently send commands. */
 export function unusable({ maker }: Connection, reason: string): HoldfastError {
   return new HoldfastError("invalid-argument", `${maker}: ${reason}`);
 }

@@ -83,7 +83,6 @@ export function shareSubscriber(openSubscriber: OpenSubscriber): Listen {
     });
 }
 
-/** Tries each server, starting at a random one. Returns the first success or rejects with the last error. */
 export async function tryServers<Server, T>(
   servers: readonly Server[],
   attempt: (server: Server) => Promise<T>,

@@ -21,7 +21,6 @@ function addressOf({ host, port }: Connection): string | undefined {
   return typeof port === "number" ? `${host}:${port}` : host;
 }
 
-/** Creates a store on the client's connection, with a second connection for notifications. */
 export function tcpStore(connection: Connection, options: StoreTiming): Store {
   const { maker, openSubscriber, sendTogether } = connection;
   checkPrefix(connection);
