@@ -1,7 +1,6 @@
 import { MAX_NAME_LENGTH } from "../core/limits.ts";
 import type { Lock, LockMode } from "./types.ts";
 
-/** Request arguments after Web IDL conversion. */
 export interface RequestArguments {
   readonly name: string;
   readonly mode: LockMode;

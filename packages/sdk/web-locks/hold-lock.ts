@@ -7,7 +7,7 @@ import type { RequestArguments } from "./arguments.ts";
 import type { Contender, ManagerQueue, Settle } from "./task-queue.ts";
 import type { Lock, LockMode } from "./types.ts";
 
-/** The callback's argument. Uses prototype getters, like web platform interfaces. */
+/** Uses prototype getters, like web platform interfaces. */
 class GrantedLock implements Lock {
   readonly #lock: Lock;
 

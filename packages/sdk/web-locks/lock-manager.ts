@@ -68,7 +68,7 @@ export function createLockManager(locks: LocksBelow, options?: LockManagerOption
  */
 const LIMIT = 1000;
 
-/** Returns the namespace's held and pending locks. The snapshot isn't atomic. */
+/** The snapshot isn't atomic. */
 async function snapshot(locks: LocksBelow): Promise<LockManagerSnapshot> {
   // A lock can appear on two pages. The later entry wins.
   const seen = new Map<string, Inspection>();

@@ -32,7 +32,6 @@ const LIMITS = {
 } as const;
 const MAX_CLIENT_ID = 128;
 
-/** Options passed to `locks` with every request. */
 export interface ManagerOptions {
   readonly withoutWaiting: TryAcquireOptions;
   /** Waits indefinitely, as the spec requires, in FIFO order. */

@@ -5,7 +5,6 @@ import { holdLock, invoke } from "./hold-lock.ts";
 import type { LocksBelow, ManagerOptions } from "./manager-options.ts";
 import type { Contender, ManagerQueue, Settle } from "./task-queue.ts";
 
-/** Runs one request. `nameInLocks` is the lock name passed to `locks`. */
 export function requestLock(
   context: ManagerContext,
   request: RequestArguments,
@@ -101,7 +100,6 @@ export function requestLock(
   }
 }
 
-/** State shared by all of a manager's requests. */
 export interface ManagerContext {
   readonly locks: LocksBelow;
   readonly options: ManagerOptions;

@@ -130,7 +130,6 @@ export const lease = z
 
 export const leaseAnswer = z.object({ lease }).openapi("LeaseAnswer");
 
-/** Current lease details returned to waiters and rejected callers. */
 const busy = {
   freeInMs: duration.describe("Time until the current lease expires, unless it's extended."),
   heldForMs: duration.describe("Time since the lock was last granted."),

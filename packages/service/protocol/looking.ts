@@ -179,7 +179,6 @@ export const listQuery = z.strictObject({
   ...sorting,
 });
 
-/** How up to date a lock listing is. */
 export const freshness = {
   complete: z
     .boolean()
@@ -203,7 +202,6 @@ export const lockPage = z
       .min(0)
       .optional()
       .describe("The total number of locks across all pages. Only set in sorted lists."),
-    // Only in sorted lists.
     ...z.object(freshness).partial().shape,
     inspections: z
       .array(inspection)

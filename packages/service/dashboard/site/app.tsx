@@ -151,7 +151,6 @@ const LIVE: Readonly<Record<LiveState, readonly [word: string, about: string, to
 };
 
 function Header({ session, route }: { session: Session; route: Route }) {
-  // Detail pages highlight their list's tab.
   const here = "name" in route ? `${route.view}s` : route.view;
   const live = session.mayRead && (route.view === "locks" || route.view === "lock");
   return (

@@ -21,7 +21,7 @@ const FIELD = "entry";
 
 type Audited = Omit<AuditEntry, "id" | "at" | "actor" | "actorLabel">;
 
-/** Records an action in the audit log. Never delays the response or throws, because the action has already happened. */
+/** Never delays the response or throws, because the action has already happened. */
 export function audit(c: ServiceContext, entry: Audited, tenant?: string): void {
   const { service, principal } = c.var;
   const namespace = service.namespaceOf({ tenant: tenant ?? principal.tenant });
@@ -83,7 +83,7 @@ const PAUSE_MS = 1000;
 
 const getRefusals = /* @__PURE__ */ mapPerService<{ openAt: number; leftOut: number }>(500);
 
-/** Logs a denied request. Omits the path for unauthenticated callers, because it could contain a secret. */
+/** Omits the path for unauthenticated callers, because it could contain a secret. */
 export function auditRefusal(c: ServiceContext): void {
   const { error } = c;
   if (!(error instanceof Problem) || (error.status !== 401 && error.status !== 403)) return;

@@ -77,7 +77,6 @@ export function describeType(schema: Schema): string {
   return (range && `${name}, ${range}${(minLength ?? maxLength) ? " characters" : ""}`) || name;
 }
 
-/** Lists a schema's properties, one per line, with types and descriptions. Indents nested properties. */
 export function outline(api: Api, schema: Schema, indent = ""): string {
   const { properties = {}, required = [], anyOf, oneOf, allOf, items } = resolved(api, schema);
   const own = Object.entries(properties).map(([name, property]) => {
@@ -99,7 +98,6 @@ function createExample(api: Api, schema: Schema): unknown {
   return Object.fromEntries(parts.map(([name, part]) => [name, createExample(api, part)]));
 }
 
-/** Renders a description, formatting backticked text as code. */
 export function Prose({ text = "" }: { text?: string | undefined }) {
   const parts = text.split("`");
   return text === "" ? null : (

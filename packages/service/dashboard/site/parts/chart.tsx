@@ -25,7 +25,6 @@ function ticks(from: number, to: number): number[] {
 interface Props {
   /** Screen readers skip charts without a label. */
   readonly label?: string;
-  /** The x-axis range. */
   readonly from: number;
   readonly to: number;
   /** The y-axis, from 0 to `most`. If omitted, the chart is as tall as its children. */

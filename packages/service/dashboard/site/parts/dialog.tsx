@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { ApiError } from "../api/client.ts";
 
-/** Submits a form. `wrong` is the error message if submission failed. */
+/** `wrong` is the error message if submission failed. */
 export function useSending(send: (form: FormData) => Promise<void>) {
   const wrong = useSignal("");
   const busy = useSignal(false);
@@ -36,7 +36,7 @@ interface Props {
   readonly children: ComponentChildren;
 }
 
-/** A modal dialog. The browser traps focus and restores it afterward. */
+/** The browser traps focus and restores it afterward. */
 export function FormDialog(props: Props) {
   const { title, verb, leave = "Cancel", danger, disabled = false, onClose, children } = props;
   const { wrong, busy, submit } = useSending(props.send);

@@ -66,7 +66,7 @@ export function Search({ choice, label, most, placeholder }: SearchProps) {
   );
 }
 
-/** Pagination state. Cursors only move forward, so earlier ones are saved for going back. */
+/** Page cursors only move forward, so earlier ones are saved for going back. */
 interface Pages {
   /** Undefined on the first page. */
   readonly from: string | undefined;
@@ -97,7 +97,7 @@ export function usePages(list: string): Pages {
 
 interface PagerProps {
   readonly pages: Pages;
-  /** The next page's cursor. Undefined on the last page. */
+  /** Undefined on the last page. */
   readonly cursor: string | undefined;
 }
 

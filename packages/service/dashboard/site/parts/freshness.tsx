@@ -4,7 +4,6 @@ import { since } from "./values.tsx";
 /** If the last scan was at least this long ago, the list warns that locks may be missing. */
 const RECENT_MS = 30_000;
 
-/** Warns if the list may be incomplete. */
 export function Freshness({ page: { complete = true, scannedAt, asOf } }: { page: LockPageBody }) {
   if (!complete)
     return (

@@ -60,10 +60,7 @@ function Row({ row }: { row: JobRow }) {
 
 type Job = Pick<JobRow, "overdue" | "lastSucceededAt" | "runs">;
 
-/**
- * Shows the state of the job's latest run. If the job is overdue and that run didn't fail, shows `missed`, because an
- * old success would be misleading.
- */
+/** If the job is overdue and its latest run didn't fail, shows `missed`, because an old success would be misleading. */
 export function Latest({ job }: { job: Job }) {
   const latest = findLatest(job.runs);
   const state = stateOfJob(job);

@@ -41,7 +41,6 @@ export function LockTable({ rows, sort }: { rows: readonly LockRow[]; sort: Sort
 interface SortableProps {
   readonly by: Sort;
   readonly now: Sort;
-  /** True for descending order. */
   readonly down?: boolean;
   readonly class?: string;
   readonly width?: string;

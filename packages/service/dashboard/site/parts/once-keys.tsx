@@ -22,7 +22,6 @@ const PACE = { everyMs: 15_000, gapMs: 400 };
 
 interface Props {
   readonly session: Session;
-  /** Candidate keys to look up. */
   readonly keys: readonly string[];
   /** Changing this reloads the keys. */
   readonly version?: unknown;
@@ -30,7 +29,6 @@ interface Props {
   readonly children?: ComponentChildren;
 }
 
-/** Shows a card for each `once` key that isn't free. */
 export function OnceKeys({ session, keys, ...props }: Props) {
   const allowed = keys.filter((key) => mayReadKey(session, key));
   // Remount when the keys change, to clear the previous message and dialog.

@@ -53,7 +53,6 @@ export function HolderList({ holders, onRelease }: HolderListProps) {
   );
 }
 
-/** Lists waiters in order and animates position changes. `gone` waiters come last. */
 export function WaiterList({ waiters, waiting }: { waiters: readonly Waiter[]; waiting: number }) {
   const list = useMovingList<HTMLOListElement>();
   const { shown, more } = useFirst([
@@ -113,7 +112,6 @@ function Rest({ metadata }: { metadata?: unknown }) {
 
 const MOVE_MS = 350;
 
-/** Animates children with `data-key` to their new positions. */
 function useMovingList<E extends HTMLElement>(): RefObject<E | null> {
   const list = useRef<E>(null);
   const places = useRef(new Map<string, number>());

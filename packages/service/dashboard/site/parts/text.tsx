@@ -64,7 +64,6 @@ interface WhoProps {
   readonly actor?: string | undefined;
 }
 
-/** Displays a holder's or waiter's attempt hash, preceded by its name (such as a host) and actor, if known. */
 export function Who({ hash, metadata, actor }: WhoProps) {
   const names = [...new Set([nameInMetadata(metadata), actor])].filter((name) => name !== undefined);
   return (

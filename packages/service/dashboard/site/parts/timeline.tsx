@@ -23,7 +23,7 @@ const WINDOWS = [
 /** How many holds are easy to distinguish. */
 const AT_A_GLANCE = 12;
 
-/** Markers for how a span ended. A normal release has none. */
+/** A normal release has no marker. */
 const ENDINGS = {
   released: undefined,
   expired: ["diamond", "warn"],

@@ -4,7 +4,7 @@ import type { ApiError } from "../api/client.ts";
 import type { Refresher } from "../state/refresher.ts";
 import { duration } from "./format.ts";
 
-/** The page heading. Screen readers resume here after navigation. */
+/** Screen readers resume here after navigation. */
 export function Title({ children }: { children: ComponentChildren }) {
   return (
     <h1 id="title" tabIndex={-1}>
@@ -15,7 +15,6 @@ export function Title({ children }: { children: ComponentChildren }) {
 
 interface LoadedProps<T> {
   readonly from: Refresher<T>;
-  /** Number of placeholder rows while loading. */
   readonly rows?: number;
   readonly children: (data: T) => ComponentChildren;
 }
@@ -73,7 +72,6 @@ export function Fact({ name, children }: { name: string; children: ComponentChil
   );
 }
 
-/** Returns the first rows and a button that reveals the rest. */
 export function useFolded<T>(
   rows: readonly T[],
   first: number,

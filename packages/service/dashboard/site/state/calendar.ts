@@ -111,7 +111,6 @@ export const STEPS: Readonly<Record<Unit, { readonly right: number; readonly dow
   days: { right: 7 * DAY, down: DAY },
 };
 
-/** Returns the start of `hour`, `days` days after `at`, in local time. */
 function localTime(at: number, days: number, hour = 0): number {
   const local = new Date(at);
   return new Date(local.getFullYear(), local.getMonth(), local.getDate() + days, hour).getTime();

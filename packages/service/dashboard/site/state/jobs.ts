@@ -21,7 +21,7 @@ export interface JobList {
   readonly cursor: string | undefined;
 }
 
-/** Loads one page of jobs using a limited number of requests. Jobs with problems come first. */
+/** Jobs with problems come first. */
 export async function loadJobs(
   api: Api,
   prefix: string,

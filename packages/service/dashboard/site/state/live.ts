@@ -108,7 +108,6 @@ async function read(
   }
 }
 
-/** Closes the stream when the view unmounts, the network drops, or the tab has been hidden or idle for a while. */
 function cutWhen(cut: AbortController, ended: AbortSignal): () => void {
   const over = new AbortController();
   const { signal } = over;

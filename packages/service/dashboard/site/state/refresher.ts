@@ -66,7 +66,6 @@ export class Refresher<T> {
   }
 }
 
-/** Resolves after `ms`, or earlier if one of the events fires or `ended` aborts. */
 export function until(
   ended: AbortSignal,
   ms: number,
@@ -85,7 +84,6 @@ export function until(
   });
 }
 
-/** Polls a GET endpoint, restarting when the request changes. */
 export function useAnswer<T extends object>(
   { api }: Session,
   path: string,
@@ -95,7 +93,6 @@ export function useAnswer<T extends object>(
   return useRefresher([api, path, JSON.stringify(query)], pace, (signal) => api.get<T>(path, query, signal));
 }
 
-/** Returns a refresher that stops on unmount and is recreated when a dependency in `of` changes. */
 export function useRefresher<T>(
   of: readonly unknown[],
   pace: Pace,

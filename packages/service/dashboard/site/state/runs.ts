@@ -9,10 +9,7 @@ export function dueAt(run: Run): number {
   return run.scheduledAt ?? run.startedAt;
 }
 
-/**
- * Returns the latest run that wasn't skipped or missed. If there's none, returns the latest entry. Expects runs sorted
- * newest first.
- */
+/** Expects runs sorted newest first. */
 export function findLatest(runs: readonly Run[]): Run | undefined {
   return runs.find(({ state }) => state !== "skipped" && state !== "missed") ?? runs[0];
 }
@@ -49,9 +46,6 @@ function hasFailed(state: RunState | null): boolean {
   return state === "failed" || state === "abandoned";
 }
 
-/**
- * Returns the state of the job's latest run. If the job is overdue, returns `missed` instead, unless that run failed.
- */
 export function stateOfJob({
   overdue,
   runs = [],
@@ -85,12 +79,11 @@ export function describeProblem(job: Job, ago: (at: number) => string): string |
     : `hasn't run for ${ago(lastSucceededAt)}; check the scheduler`;
 }
 
-/** Whether this is its occurrence's latest run. Expects runs sorted newest first. */
+/** Expects runs sorted newest first. */
 export function isLatestRun(run: Run, runs: readonly Run[]): boolean {
   return run === runs.find(({ occurrence, state }) => occurrence === run.occurrence && state !== "skipped");
 }
 
-/** Returns each occurrence's latest run if it failed, newest first. */
 export function listFailures(runs: readonly Run[]): Run[] {
   return runs.filter((run) => hasFailed(run.state) && isLatestRun(run, runs));
 }

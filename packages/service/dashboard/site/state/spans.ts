@@ -59,7 +59,6 @@ export function buildSpans(events: readonly LockEventBody[], inspection: Inspect
   return all.sort((a, b) => findStart(a) - findStart(b));
 }
 
-/** Synthesizes events for the current holders and waiters. */
 function presentIn(inspection: InspectionBody | null): Happened[] {
   const { holders = [], waiters = [] } = inspection ?? {};
   return [
@@ -132,7 +131,6 @@ function end(span: Span, event: Happened): void {
   else span.heldFrom ??= event.at - (event.heldMs ?? 0);
 }
 
-/** Places overlapping spans in separate lanes: each goes into the first lane that is free at its start. */
 export function buildLanes(spans: readonly Span[], now: number): Span[][] {
   const lanes: Span[][] = [];
   const freeFrom: number[] = [];

@@ -139,7 +139,7 @@ function mayBeKey({ name, kind }: InspectionBody): boolean {
   return kind === undefined || keyOfLock(name) !== undefined;
 }
 
-/** Summarizes the queue. Stale waiters are only counted among the first 100, because the rest have no details. */
+/** Stale waiters are only counted among the first 100, because the rest have no details. */
 function queueText({ waiting, waiters }: InspectionBody): string {
   const gone = waiters.filter((waiter) => waiter.gone).length;
   if (waiting === 0) return "empty";
