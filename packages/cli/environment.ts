@@ -42,11 +42,7 @@ function setting(env: Environment, name: string): string {
   return ALWAYS_VALIDATED.includes(name) ? checkConnection(name, text) : text;
 }
 
-/**
- * Validates and returns a URL or token.
- *
- * @throws Failure that identifies the invalid character without revealing the secret value.
- */
+/** @throws Failure that identifies the invalid character without revealing the secret value. */
 export function checkConnection(name: string, text: string): string {
   const url = name.endsWith("_URL");
   const odd = (url ? /[\s\p{C}\uFFFD]/u : /[^!-~]/u).exec(text)?.[0] ?? /[;,]$/.exec(text)?.[0];

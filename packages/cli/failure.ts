@@ -40,7 +40,6 @@ export class Failure extends Error {
   }
 }
 
-/** Creates an error for invalid arguments. */
 export function usage(message: string): Failure {
   return new Failure(EXIT.usage, message);
 }
@@ -55,7 +54,7 @@ const CODES: Partial<Record<string, number>> = {
   unauthorized: EXIT.unauthorized,
 };
 
-/** Converts an error to a message and an exit code. Unexpected errors keep their stack, for bug reports. */
+/** Unexpected errors keep their stack, for bug reports. */
 export function toFailure(error: unknown): Failure {
   if (error instanceof Failure) return error;
   if (error instanceof HoldfastError)

@@ -70,7 +70,6 @@ function isRunnable(path: string): boolean {
   }
 }
 
-/** Uses exit code 127 if the command doesn't exist, or 126 if it can't be run. */
 export function notStarted(file: string, code: string | undefined): Failure {
   const missing = code === "ENOENT";
   const why = missing ? "command not found" : `cannot be executed (${code})`;

@@ -54,7 +54,7 @@ tell KILL $all $(family "$@")`;
 const NONE: Guard = { watch: () => {}, dismiss: () => {} };
 
 /**
- * Starts the watchdog shell. Does nothing on Windows.
+ * Does nothing on Windows.
  *
  * @param marks - Environment variables unique to the command and its descendants.
  */

@@ -62,7 +62,7 @@ function isNohup(): boolean {
   }
 }
 
-/** Reads which signals the parent process ignores, and whether it's a shell. Works on Linux only. */
+/** Works on Linux only. */
 function readParent() {
   try {
     const status = readFileSync(`/proc/${process.ppid}/status`, "utf8");

@@ -4,7 +4,6 @@ import { ignoredSignals } from "./ignored-signals.ts";
 /** Signals forwarded to the command. */
 const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT", "SIGUSR1", "SIGUSR2"] as const;
 
-/** Signals that request termination. */
 const ENDING: ReadonlySet<NodeJS.Signals> = new Set(["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"]);
 
 /** Thrown when a signal interrupts a wait. */
@@ -19,7 +18,6 @@ export class Signalled extends Error {
   }
 }
 
-/** Dispatches this process's signals to the current handler. */
 export interface Signals extends Disposable {
   /**
    * Aborts when the first signal arrives, unless `takeOver` has installed a handler. The abort reason is a

@@ -34,8 +34,6 @@ export function atTerminal(): boolean {
 }
 
 /**
- * Starts the command.
- *
  * @param onTarget - Receives the target for `kill`. It's called without waiting for the `spawn` event, because the
  * command may already be running by then.
  * @throws Failure with exit code 127 if the command doesn't exist, or 126 if it can't be run.
@@ -76,7 +74,6 @@ export function sendTo(target: number, signal: NodeJS.Signals): void {
   }
 }
 
-/** Maps the standard streams and inherited descriptors to the same numbers in the child. */
 function streams(): (number | "ignore")[] {
   const last = Math.max(2, ...inherited);
   return Array.from({ length: last + 1 }, (_, descriptor) =>

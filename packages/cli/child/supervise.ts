@@ -8,7 +8,6 @@ import { startGuard } from "./guard.ts";
 import { Signalled, type Signals } from "./signals.ts";
 import { atTerminal, type Child, sendTo, startChild } from "./start-child.ts";
 
-/** The lease that allows the command to run. */
 export interface Held {
   readonly lease: Lease;
   /** Aborts when the command must stop, whether from a lost lease or another reason. */
@@ -69,7 +68,7 @@ export async function supervise(
   }
 }
 
-/** Forwards signals to the command. Without a terminal, a second Ctrl-C kills it. */
+/** Without a terminal, a second Ctrl-C kills the command. */
 function forwardSignals(child: Child, signals: Signals, graceMs: number) {
   const shared = atTerminal();
   let endRequested = false;

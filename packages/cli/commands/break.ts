@@ -29,7 +29,6 @@ Examples:
   holdfast break --forget payments:evt_1 --reason 'credits were not added'
 `;
 
-/** `holdfast break`: force-releases a lock or clears a `once` key. */
 export function breakCommand(parent: Command): void {
   const command = parent
     .command("break")
@@ -74,8 +73,7 @@ function breakName(name: string, options: BreakOptions): Promise<void> {
     if (broken) return print(printable(`Broken: "${name}".`));
     if (fences?.length) return print("Nothing was released: that lease has already ended.");
     print(printable(`"${name}" was not held.`));
-    // If the name is a stored `once` key, suggest --forget. Lookup errors are ignored so that this hint can't change
-    // the exit code.
+    // Lookup errors are ignored so that this hint can't change the exit code.
     for (const { key, state, retryStatus } of await findKeys(once, name).catch(() => []))
       if (state === "remembered" || retryStatus !== undefined)
         printMessage(

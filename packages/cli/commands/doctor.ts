@@ -63,7 +63,6 @@ Examples:
   holdfast doctor --json | jq '.checks[] | select(.status != "fine")'
 `;
 
-/** `holdfast doctor`: checks whether a database supports locks. */
 export function doctorCommand(parent: Command, given: Given): void {
   const command = parent
     .command("doctor")

@@ -19,7 +19,6 @@ Deploy it:
   cp .dev.vars.example secrets.env     then fill in your database credentials and a new API key
   npx wrangler deploy --secrets-file secrets.env`;
 
-/** `holdfast init`: scaffolds the lock service as a Cloudflare Worker. */
 export function initCommand(parent: Command): void {
   parent
     .command("init")

@@ -33,7 +33,6 @@ Examples:
   holdfast inspect --request order-7
 `;
 
-/** `holdfast inspect`: shows a lock, `once` key, or request. */
 export function inspectCommand(parent: Command): void {
   const command = parent
     .command("inspect")
@@ -99,8 +98,8 @@ async function showName({ locks, once }: Connection, name: string, options: Insp
 }
 
 /**
- * Formats the `once` keys and the lock for a name. If there's a `once` key, the lock is shown only if it's held or has
- * waiters. Showing the lock as "free" would suggest that the next call will run.
+ * If there's a `once` key, the lock is shown only if it's held or has waiters. Showing the lock as "free" would suggest
+ * that the next call will run.
  */
 function nameText(lock: Inspection, reports: readonly ExplainedKey[]): string {
   const showsLock = reports.length === 0 || lock.held || lock.waiting > 0;

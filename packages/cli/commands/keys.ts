@@ -28,7 +28,6 @@ Examples:
   holdfast keys revoke 4kTq8sYc1LzR
 `;
 
-/** `holdfast keys`: manages a lock service's API keys. */
 export function keysCommand(parent: Command): void {
   const keys = parent
     .command("keys")

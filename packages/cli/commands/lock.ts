@@ -52,7 +52,6 @@ holdfast exits with the command's exit code, 128+n if terminated by signal n, or
   127  command not found
 `;
 
-/** `holdfast lock`: runs a command while holding a lock. */
 export function lockCommand(parent: Command, given: Given): void {
   const command = parent
     .command("lock")
@@ -86,7 +85,6 @@ function patience(text: string): number {
   return text === "forever" ? Number.POSITIVE_INFINITY : duration(text);
 }
 
-/** Adds the options for subcommands that run a command under a lock. */
 export function addHoldOptions(command: Command, what: string): Command {
   const grace = "time between SIGTERM and SIGKILL (default: a third of --ttl, up to 8s)";
   return addConnectionOptions(

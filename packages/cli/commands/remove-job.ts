@@ -12,7 +12,6 @@ Examples:
   holdfast remove-job nightly
 `;
 
-/** `holdfast remove-job`: stops missed-run alerts for a job that's no longer scheduled. */
 export function removeJobCommand(parent: Command): void {
   const command = parent
     .command("remove-job")

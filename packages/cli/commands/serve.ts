@@ -36,7 +36,6 @@ Examples:
   HOLDFAST_REDIS_URL=redis://127.0.0.1 HOLDFAST_API_KEY=$(openssl rand -base64 32) holdfast serve
 `;
 
-/** `holdfast serve`: runs the lock service on Node. */
 export function serveCommand(parent: Command): void {
   const command = parent
     .command("serve")

@@ -2,17 +2,15 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import parseDuration from "parse-duration";
 import { usage } from "../failure.ts";
 
-/** Context passed to every subcommand. */
 export interface Given {
   /** The arguments after `--`. */
   readonly command: readonly string[] | undefined;
-  /** The CLI version. */
   readonly version: string;
   /** Sets the process exit code. Default: 0. */
   end(exitCode: number): void;
 }
 
-/** Adds `--connection` and `--namespace`. The first can't be named `--env-file`, because Node would intercept it. */
+/** `--connection` can't be named `--env-file`, because Node would intercept it. */
 export function addConnectionOptions(command: Command): Command {
   return command
     .option("--connection <file>", "also read connection settings from a file of NAME=value lines")
@@ -51,12 +49,10 @@ export function time(flags: string, name: string, description: string, value?: s
   return Object.assign(option, { attributeName: () => name });
 }
 
-/** Creates an enum option that defaults to the first value. */
 export function choice(flags: string, description: string, values: readonly string[]): Option {
   return new Option(flags, description).choices(values).default(values[0]);
 }
 
-/** Returns a parser for integers from `min` to `max`. */
 export function whole(min: number, max: number): (text: string) => number {
   return (text) => {
     const value = Number(text);

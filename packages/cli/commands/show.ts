@@ -9,8 +9,6 @@ import { lockJson, locksText } from "../output/locks.ts";
 import { print } from "../output/text.ts";
 import { addConnectionOptions, duration, whole } from "./shared.ts";
 
-/** Options for read-only subcommands. */
-
 export interface ShowOptions extends ConnectOptions {
   readonly json?: boolean;
   /** The interval in milliseconds; `true` for the default. */
@@ -26,7 +24,6 @@ Examples:
   holdfast ls --json | jq -r '.locks[] | select(.held) | .name'
 `;
 
-/** `holdfast ls`: lists current and recently held locks. */
 export function lsCommand(parent: Command): void {
   const command = parent
     .command("ls")
@@ -47,7 +44,6 @@ Examples:
   holdfast history --json | jq -r '.jobs[] | select(.overdue) | .job'
 `;
 
-/** `holdfast history`: lists the runs of a job, or all jobs. */
 export function historyCommand(parent: Command): void {
   const command = parent
     .command("history")

@@ -36,7 +36,7 @@ export function readResult(answer: Answer): unknown {
 
 export class ServerRefused extends Error {}
 
-/** Runs a script. Keep `source` constant so the server caches it only once. */
+/** Keep `source` constant so the server caches it only once. */
 export function evaluate(
   { database }: { readonly database: Database },
   source: string,

@@ -20,7 +20,6 @@ export type Severity = "none" | "warning" | "error";
 export interface Finding {
   readonly status: Status;
   readonly severity: Severity;
-  /** A short description of what was found. */
   readonly found: string;
   /** The suggested fix. */
   readonly cure?: string;
@@ -44,9 +43,7 @@ function isUsedUp(error: string): boolean {
   return findRefusalReason(error.replace(/^HTTP \d+: /, "")) === "quota";
 }
 
-/**
- * Classifies a server error. It matches several wordings, because they vary between servers, including inside scripts.
- */
+/** Matches several wordings, because they vary between servers, including inside scripts. */
 export function classifyRefusal(error: string): "not-allowed" | "not-supported" | "unknown" {
   if (isUsedUp(error)) return "unknown";
   if (/NOPERM|NOAUTH|WRONGPASS|Unauthorized|^HTTP 40[13]|ACL failure|user executing the script/i.test(error))
@@ -81,7 +78,6 @@ export function deniesKeys(error: string): boolean {
   return /\b(?:keys|access a key)\b/.test(error);
 }
 
-/** Suggests the missing permission, if the error identifies it. */
 function missingRight(error: string, namespace: string): string | undefined {
   const [, command] = /the '([\w|]+)' command/.exec(error) ?? [];
   if (command) return `Add +${command} to the Redis user's ACL.`;
@@ -105,7 +101,6 @@ export interface Context {
   name(part: string): string;
   /** Returns an unused key in the namespace. All of them share a hash tag. */
   key(part: string): string;
-  /** Creates a new client. */
   newStore(): Promise<Store>;
   /** Registers background work that must finish before the keys are deleted. */
   keep(work: Promise<unknown>): void;

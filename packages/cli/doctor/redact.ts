@@ -5,7 +5,6 @@ const LONG_WORD = /\b[\w+=-]{32,}/g;
 const PLACE = / script:(?: \S+)? on @\w+:\d+\.?/g;
 const LONGEST = 200;
 
-/** Returns a function that redacts secrets and addresses. */
 export function redactor(url: string, ...secrets: readonly string[]): (text: string) => string {
   const { hostname, username, password } = new URL(url);
   const known = [...secrets, hostname, password, username === "default" ? "" : username]

@@ -18,7 +18,6 @@ export function runJson(run: RunRecord): object {
   };
 }
 
-/** Formats a job for `--json`. */
 export function jobJson(status: JobStatus): object {
   const { job, schedule, timeZone, state, overdue, lastSucceededAt, nextAt, latest } = status;
   return {
@@ -48,7 +47,6 @@ export function runsText(runs: readonly RunRecord[]): string {
   return table(["STARTED", "OCCURRENCE", "STATE", "ATTEMPT", "TOOK", "HOST", "ERROR"], rows);
 }
 
-/** One line per job. */
 export function jobsText(jobs: readonly JobStatus[]): string {
   if (jobs.length === 0) return "No jobs.";
   const rows = jobs.map(({ job, state, latest, lastSucceededAt, nextAt, overdue, schedule, timeZone }) => [

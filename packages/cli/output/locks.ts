@@ -33,7 +33,6 @@ function contender({ hash, mode, weight, since, metadata = null }: Holder | Wait
   return { hash, mode, weight, since: moment(since), metadata };
 }
 
-/** One line per lock. */
 export function locksText(locks: readonly Inspection[]): string {
   if (locks.length === 0) return "No locks.";
   const rows = locks.map((lock) => {
@@ -83,10 +82,7 @@ export function lockText(lock: Inspection): string {
   return parts.join("\n\n");
 }
 
-/**
- * Formats the waiter count. Waiters that disconnected or timed out (`gone`) stay queued until their turn, so they're
- * counted separately.
- */
+/** Waiters that disconnected or timed out (`gone`) stay queued until their turn, so they're counted separately. */
 function queue({ waiting, waiters }: Inspection): string {
   const gone = waiters.filter((waiter) => waiter.gone).length;
   return gone === 0 ? String(waiting) : `${waiting - gone} (+${gone} gone)`;

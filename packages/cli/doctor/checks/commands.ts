@@ -49,7 +49,6 @@ end
 return failed
 `;
 
-/** The commands that {@link SCRIPT} calls. */
 export const COMMANDS: readonly string[] = [
   ...new Set([...SCRIPT.matchAll(/try\('([A-Z]+)'/g)].map(([, name = ""]) => name)),
 ];

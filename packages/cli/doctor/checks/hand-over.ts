@@ -71,7 +71,6 @@ interface Measured {
   readonly count: number;
 }
 
-/** Creates two clients with metered stores that compete for a lock. */
 async function contenders(
   { namespace, name, keep, newStore, signal }: Context,
   part: string,
@@ -87,7 +86,6 @@ async function contenders(
   const [holder, waiter] = [await client(), await client()];
   const options = { ttlMs: TTL_MS, waitMs: WAIT_MS, signal };
   return {
-    /** Times acquiring and releasing a free lock. */
     async free(): Promise<Measured> {
       const [began, before] = [performance.now(), counted];
       await (await holder.acquire(name(`${part}-free`), options)).release();

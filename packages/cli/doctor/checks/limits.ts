@@ -16,7 +16,6 @@ const SIZES = [64_000, 1_000_000];
 const UPLOAD_MS = 4000;
 const TOO_LARGE = /\bsize\b|too (?:large|big|long)|HTTP 413/i;
 
-/** Probes the request size limit. */
 export const requestSize: Check = {
   id: "request-size",
   optional: true,
@@ -74,10 +73,7 @@ const BUSY_SERVER = 100;
 /** A script time limit this high is enough, because lock scripts take about one millisecond. */
 const ENOUGH_MS = 100;
 
-/**
- * Probes the script time limit. Each probe blocks all database clients, so this check is opt-in and is skipped while
- * the database is busy.
- */
+/** Each probe blocks all database clients, so this check is opt-in and is skipped while the database is busy. */
 export const scriptLimit: Check = {
   id: "script-limit",
   alone: true,

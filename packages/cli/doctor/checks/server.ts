@@ -9,7 +9,6 @@ const SAMPLES = 4;
  */
 const NEAR_MS = 50;
 
-/** Checks that the server responds, and reports its version and round-trip time. */
 export const connection: Check = {
   id: "connection",
   async run(context) {
@@ -99,9 +98,7 @@ export const clock: Check = {
   },
 };
 
-/**
- * Checks the eviction policy. Lock keys have a TTL, so a server low on memory may evict one and grant the lock twice.
- */
+/** Lock keys have a TTL, so a server low on memory may evict one and grant the lock twice. */
 export const eviction: Check = {
   id: "eviction",
   optional: true,
