@@ -46,8 +46,6 @@ Durations take a unit, as in 500ms, 30s, 10m, or 1h30m.
 `;
 
 /**
- * Runs the CLI.
- *
  * @param onSignalled - If a signal ends the CLI, called with that signal.
  * @returns the exit code.
  */

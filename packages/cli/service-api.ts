@@ -55,9 +55,7 @@ export function serviceApi({ url, connection, tenant }: ServiceOptions): CallSer
   };
 }
 
-/**
- * Validates the service URL. Adds a trailing slash so that relative routes keep any path the service is mounted under.
- */
+/** Adds a trailing slash so that relative routes keep any path the service is mounted under. */
 function checkUrl(text: string | undefined): URL {
   if (!text) throw new Failure(EXIT.config, "Set HOLDFAST_URL to the service's URL, or pass --url.");
   const url = URL.canParse(text) ? new URL(text.replace(/\/*$/, "/")) : undefined;

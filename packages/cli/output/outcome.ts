@@ -9,7 +9,7 @@ interface Start {
   readonly quiet: boolean;
 }
 
-/** Returns the messages `holdfast run` prints. Routine runs are silent because cron(8) emails all output. */
+/** Routine runs are silent because cron(8) emails all output. */
 export function outcomeMessages(outcome: Outcome<void>, start: Start): string[] {
   const messages: string[] = [];
   const lateMs = "lateMs" in outcome ? outcome.lateMs : undefined;

@@ -17,17 +17,14 @@ function heading(text: string): string {
   return styled ? styleText("bold", text) : text;
 }
 
-/** Writes to standard output. */
 export function print(text: string): void {
   process.stdout.write(`${text}\n`);
 }
 
-/** Writes a possibly multiline message to standard error. */
 export function printMessage(text: string): void {
   process.stderr.write(`holdfast: ${text.split("\n").map(printable).join("\n")}\n`);
 }
 
-/** Formats a time as ISO 8601. */
 export function moment(ms: number): string {
   return new Date(ms).toISOString();
 }

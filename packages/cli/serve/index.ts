@@ -15,7 +15,6 @@ export const SITE: URL =
     .map((path) => new URL(path, import.meta.url))
     .find((folder) => existsSync(new URL("index.html", folder))) ?? new URL("./site/", import.meta.url);
 
-/** A database that the service accesses over REST. */
 export interface Database {
   readonly variables: Pick<ServiceVariables, "UPSTASH_REDIS_REST_URL" | "UPSTASH_REDIS_REST_TOKEN">;
   close(): Promise<void>;

@@ -64,7 +64,7 @@ const check = (holds: boolean, message: string): void => {
   if (!holds) throw new TypeError(message);
 };
 
-/** Applies defaults and validates the options. @throws TypeError naming the invalid option. */
+/** @throws TypeError naming the invalid option. */
 export const parseOptions = (options: GatewayOptions): Settings => {
   const { tokens: given = DEFAULT_TOKEN } = options;
   const settings: Settings = {

@@ -12,7 +12,6 @@ export interface ReplyForm {
   encoding: TextEncoding;
 }
 
-/** How a request's commands are executed. */
 export type RequestKind = "single" | "pipeline" | "transaction";
 
 export interface Answer {
@@ -38,7 +37,6 @@ const value = (reply: Exclude<Reply, Error>, encoding: TextEncoding, top: boolea
   return string(reply, encoding);
 };
 
-/** Errors inside arrays become strings. */
 const element = (reply: Reply, encoding: TextEncoding): string =>
   reply instanceof Error ? string(reply.message, encoding) : value(reply, encoding, false);
 
@@ -67,7 +65,7 @@ const parts = (reply: Reply, out: (string | Buffer)[]): void => {
   else out.push(`${typeof reply === "bigint" ? ":" : "+"}${reply}${CRLF}`);
 };
 
-/** Serializes replies as RESP2. Every nil becomes a null bulk string. */
+/** Every nil becomes a null bulk string. */
 const resp2Replies = (replies: readonly Reply[]): Buffer => {
   const out: (string | Buffer)[] = [];
   for (const reply of replies) parts(reply, out);

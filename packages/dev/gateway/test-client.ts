@@ -2,7 +2,6 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "vitest";
 import { type Gateway, type GatewayOptions, startGateway } from "./index.ts";
 
-/** A raw response with its parsed JSON body, if any. */
 export interface Answer {
   status: number;
   headers: Headers;
@@ -10,7 +9,7 @@ export interface Answer {
   json: unknown;
 }
 
-/** Request options. The method defaults to POST if there's a body. */
+/** The method defaults to POST if there's a body. */
 export interface Ask {
   method?: string;
   headers?: Record<string, string>;
@@ -31,7 +30,6 @@ export class Wire {
     this.#token = token;
   }
 
-  /** Returns a client for the same gateway with a different token, or none. */
   as(token: string | undefined): Wire {
     return new Wire(this.url, token);
   }
@@ -56,12 +54,10 @@ export class Wire {
     return { status: response.status, headers: response.headers, text, json };
   }
 
-  /** `POST /` with one command. */
   run(...command: unknown[]): Promise<Answer> {
     return this.ask("/", { body: command });
   }
 
-  /** Like `run`, but requests base64-encoded strings. */
   run64(...command: unknown[]): Promise<Answer> {
     return this.ask("/", { body: command, headers: BASE64 });
   }
@@ -107,7 +103,6 @@ export class SseStream {
     return this.data;
   }
 
-  /** Disconnects by aborting the request. */
   leave(): void {
     this.#left.abort();
   }
@@ -134,7 +129,6 @@ export async function openStream(wire: Wire, path: string, ask: Ask = {}): Promi
 
 export const TOKEN = "conformance-token";
 
-/** A test gateway with an authenticated client. */
 export type TestGateway = Gateway & { readonly wire: Wire };
 
 export async function startTestGateway(options: GatewayOptions = {}): Promise<TestGateway> {
@@ -142,7 +136,6 @@ export async function startTestGateway(options: GatewayOptions = {}): Promise<Te
   return { ...gateway, wire: new Wire(gateway.url, TOKEN) };
 }
 
-/** Whether a process exists. */
 export function isAlive(pid: number): boolean {
   try {
     return process.kill(pid, 0);

@@ -7,9 +7,7 @@ import { startTestGateway, TOKEN, type Wire } from "../test-client.ts";
 /** A gateway and its engine, available while tests run. Each test starts with an empty database. */
 export interface Fixture {
   readonly gateway: Gateway;
-  /** A client that uses the standard token. */
   readonly wire: Wire;
-  /** A client that uses the admin token. */
   readonly admin: Wire;
 }
 
@@ -45,6 +43,5 @@ export function onEveryEngine(
   }
 }
 
-/** Creates an `@upstash/redis` client with its default options, overridden by `config`. */
 export const redisClient = (server: Fixture, config: Partial<RedisConfigNodejs> = {}): Redis =>
   new Redis({ url: server.gateway.url, token: TOKEN, ...config });

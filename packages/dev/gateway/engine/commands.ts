@@ -2,7 +2,6 @@ import type { TokenAccess } from "../options.ts";
 import type { Reply } from "../reply.ts";
 import type { Argument } from "./connection.ts";
 
-/** The engine's description of a command. */
 export interface CommandInfo {
   name: string;
   flags: ReadonlySet<string>;
@@ -75,7 +74,6 @@ export interface Command {
   args: readonly Argument[];
 }
 
-/** Lowercases an argument for matching keywords and subcommands. */
 export const word = (argument: Argument | undefined): string | undefined =>
   argument?.toString().toLowerCase();
 
@@ -100,7 +98,7 @@ const OPEN_TO_READERS = new Set(["command", "echo", "info", "ping", "script|exis
 /** Commands that read the whole database. Upstash does not allow them with read-only tokens. */
 const CLOSED_TO_READERS = new Set(["keys", "scan", "randomkey"]);
 
-/** Whether the command would block. XREAD and XREADGROUP block only with the BLOCK option. */
+/** XREAD and XREADGROUP block only with the BLOCK option. */
 const blocks = (command: Command, flags: ReadonlySet<string> | undefined): boolean => {
   if (!flags?.has("blocking") || BOUNDED_WAITS.has(command.name)) return false;
   if (command.name !== "xread" && command.name !== "xreadgroup") return true;

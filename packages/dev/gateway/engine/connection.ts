@@ -28,7 +28,6 @@ interface Pending {
   readonly reject: (error: Error) => void;
 }
 
-/** Returns a connection's initial AUTH and SELECT commands. */
 export const greeting = (url: string): readonly (readonly string[])[] => {
   const { username, password, pathname } = new URL(url);
   const database = decodeURIComponent(pathname.slice(1));
@@ -87,8 +86,7 @@ export class Connection implements CommandRunner {
   }
 
   /**
-   * Sends a command. Calls in the same tick are batched into one write. If the engine replies with an error, the
-   * promise resolves with that error instead of rejecting.
+   * Calls in the same tick are batched into one write.
    *
    * @throws EngineUnavailableError if the connection closes before the reply.
    */

@@ -22,14 +22,12 @@ export class EmbeddedValkey {
     return this.#server?.name ?? "not running";
   }
 
-  /** Returns the server's URL, starting the server if necessary. */
   url(): Promise<string> {
     if (this.#server?.running === false) this.#url = undefined;
     this.#url ??= this.#start();
     return this.#url;
   }
 
-  /** Stops the engine and starts an empty one. */
   async restart(): Promise<void> {
     await this.#stop();
     await this.url();

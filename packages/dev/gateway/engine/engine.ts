@@ -29,7 +29,6 @@ export interface CommandEngine {
   own(connection: CommandRunner, args: readonly Argument[]): Promise<Reply>;
 }
 
-/** Manages the backing Redis or Valkey server and its connections. */
 export class Engine implements CommandEngine {
   readonly kind: "embedded" | "redis";
   readonly #options: EngineOptions;
@@ -50,7 +49,6 @@ export class Engine implements CommandEngine {
     });
   }
 
-  /** Describes where the engine comes from: the embedded server's name, or the host in `redisUrl`. */
   get origin(): string {
     return this.#embedded?.name ?? `at ${new URL(this.#options.redisUrl as string).host}`;
   }

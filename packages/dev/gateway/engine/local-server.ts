@@ -10,7 +10,6 @@ import { VALKEY_WASM, valkeyWasm } from "../../testing/node/valkey-wasm.ts";
 export interface LocalServer {
   /** On the loopback interface. */
   readonly url: string;
-  /** A human-readable description of the server. */
   readonly name: string;
   readonly running: boolean;
   stop(): Promise<void>;
@@ -43,7 +42,6 @@ export const startLocalServer = async (program?: string): Promise<LocalServer> =
   return startWasmServer();
 };
 
-/** Returns the reason an executable is unusable, if any. */
 const unusable = async (path: string): Promise<string | undefined> => {
   try {
     const { stdout } = await promisify(execFile)(path, ["--version"]);

@@ -94,7 +94,6 @@ export class ReplyReader {
   }
 }
 
-/** Encodes commands for a single write. */
 export const encodeCommands = (commands: readonly (readonly Argument[])[]): Buffer => {
   const chunks: Buffer[] = [];
   let text = "";

@@ -11,7 +11,6 @@ export interface Wire<A> {
   fail(status: number, error: string, headers: Readonly<Record<string, string>>): A;
 }
 
-/** A fault without its request selection options. */
 type Effect = Omit<Fault, "action" | "times" | "when"> & { action: string };
 
 /** Applies faults to a request. `execute` runs its commands, and `answer` builds the response. */

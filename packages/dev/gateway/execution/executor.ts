@@ -9,7 +9,6 @@ import { KeyLocking, type KeyLockingOptions, type Prepared } from "../scripts/ke
 /** Redis's full NOSCRIPT error. Valkey omits "Please use EVAL.", but clients compare the whole message. */
 const NO_SCRIPT = new Error("NOSCRIPT No matching script. Please use EVAL.");
 
-/** Converts the engine's reply for the client. */
 const finish = (prepared: Prepared | undefined, answer: Reply): Reply => {
   const reply = prepared?.reply ? prepared.reply(answer) : answer;
   return reply instanceof Error && reply.message.startsWith("NOSCRIPT") ? NO_SCRIPT : reply;
@@ -22,7 +21,6 @@ interface ExecutorOptions extends KeyLockingOptions {
   faults: boolean;
 }
 
-/** Authorizes client commands and runs them on the appropriate connection. */
 export class Executor {
   readonly #engine: CommandEngine;
   readonly #facts: ServerFacts;
@@ -116,7 +114,7 @@ interface ServerFacts {
   valkey: boolean;
 }
 
-/** Reads the engine's properties. Throws if the engine is unreachable or authentication fails. */
+/** Throws if the engine is unreachable or authentication fails. */
 export const readServerFacts = async (engine: CommandEngine): Promise<ServerFacts> => {
   const connection = await engine.shared();
   const [commands, server] = await Promise.all([

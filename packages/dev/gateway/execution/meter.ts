@@ -22,7 +22,7 @@ const NEVER_RAN = /^(ERR unknown (sub)?command|ERR wrong number of arguments|NOA
 
 const NOTHING: MeterReading = { requests: 0, commands: 0, billedCommands: 0, bytesIn: 0, bytesOut: 0 };
 
-/** Meters client usage. Billed commands come from the engine's command statistics. */
+/** Billed commands come from the engine's command statistics. */
 export class Meter {
   readonly #engine: Engine;
   /** Updated by request handlers, except for `billedCommands`, which `look` updates. */

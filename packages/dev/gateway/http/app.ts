@@ -134,7 +134,6 @@ const replyForm = ({ incoming: { headers } }: AdmittedCall): ReplyForm => {
   return { resp2: format === "resp2", encoding: base64 ? "base64" : "utf8" };
 };
 
-/** Serves single commands, pipelines, and transactions, applying any matching faults. */
 const serveCommands = async (parts: Parts, call: AdmittedCall): Promise<Answer | undefined> => {
   const { executor, faults, meter, maxRequestBytes } = parts;
   const { access, incoming, target } = call;

@@ -30,7 +30,6 @@ export interface Call {
   target: Target;
 }
 
-/** An authenticated request and its token's access level. */
 export interface AdmittedCall extends Call {
   access: TokenAccess;
 }
@@ -92,7 +91,6 @@ export const tokenCheck = (tokens: readonly Pick<GatewayToken, "token" | "access
   };
 };
 
-/** Drops the connection without responding, like a network failure. */
 export const destroy = ({ incoming }: Call): undefined => {
   incoming.socket.destroy();
   return undefined;
@@ -109,7 +107,6 @@ export const httpWire = (call: Call, { closing, engine }: Parts): Wire<Answer | 
   },
   cut: () => destroy(call),
   async hang() {
-    // Wait until the client disconnects or the gateway closes.
     if (!call.outgoing.closed) await once(call.outgoing, "close", { signal: closing }).catch(() => {});
     return destroy(call);
   },

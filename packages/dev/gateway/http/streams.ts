@@ -27,7 +27,6 @@ const parseChannel = (segments: readonly string[]): string => {
   return channel;
 };
 
-/** Returns the Redis command for a `/subscribe`, `/psubscribe`, or `/monitor` request, or else `undefined`. */
 export const streamCommand = ({ incoming, target }: AdmittedCall): string[] | undefined => {
   const [kind, ...rest] = target.segments;
   if (incoming.method === "HEAD") return undefined;
@@ -35,7 +34,6 @@ export const streamCommand = ({ incoming, target }: AdmittedCall): string[] | un
   return kind === "monitor" && rest.length === 0 ? ["MONITOR"] : undefined;
 };
 
-/** Streams the engine's messages as server-sent events. */
 export const serveStream = async (
   parts: Parts,
   call: AdmittedCall,

@@ -13,12 +13,10 @@ export const sha1 = (text: Argument): string => createHash("sha1").update(text).
 /** A command for the engine, and how to convert its reply. */
 export interface Prepared {
   args: readonly Argument[];
-  /** The command's script, if any. */
   source?: Argument | undefined;
   reply?: (reply: Reply) => Reply;
 }
 
-/** Controls which keys scripts can access. */
 export interface KeyLockingOptions {
   /** Restricts scripts to their keys even without the `allow-key-locking` flag, like Upstash's database setting. */
   strictKeyLocking: boolean;
@@ -108,7 +106,6 @@ export class KeyLocking {
   }
 }
 
-/** Adds a map entry, evicting the oldest if the size exceeds `most`. */
 export const remember = <V>(map: Map<string, V>, key: string, value: V, most: number): void => {
   map.delete(key);
   map.set(key, value);

@@ -18,7 +18,6 @@ export interface StoreContract {
   readonly runsLua?: boolean;
 }
 
-/** Helpers shared by the contract tests. */
 export interface ContractClients {
   store(): Promise<Store>;
   /** Creates a client with its own store. */
