@@ -62,7 +62,6 @@ export function faultyFetch(
   const requests: RecordedRequest[] = [];
   let armed: { fault: FetchFault; left: number }[] = [];
 
-  /** Consumes and returns this request's faults. */
   function take(commands: RecordedRequest["commands"], index: number): FetchFault[] {
     const hits = armed.filter(({ fault }) => fault.when?.(commands, index) ?? true);
     for (const hit of hits) hit.left--;
@@ -104,7 +103,6 @@ export function faultyFetch(
   };
 }
 
-/** Rejects with the signal's reason if it aborts before the response arrives. */
 function untilAborted(answer: Promise<Response>, signal: AbortSignal): Promise<Response> {
   return new Promise((resolve, reject) => {
     const abort = () => reject(signal.reason);

@@ -63,10 +63,8 @@ export type FetchFault = FaultTarget &
 /** What a fault does to a request. */
 export type FaultAction = FetchFault["action"];
 
-/** Sends a request and resolves with its response. */
 export type Send = () => Promise<Response>;
 
-/** Applies a fault to `next`, which sends the request through the remaining faults. */
 export function applyFault(fault: FetchFault, next: Send, clock: Pick<Clock, "setTimeout">): Send {
   const error = fault.action === "status" ? `HTTP ${fault.status ?? 503} from an injected fault` : "";
   return () => {
@@ -85,7 +83,6 @@ export function applyFault(fault: FetchFault, next: Send, clock: Pick<Clock, "se
   };
 }
 
-/** Implements fault operations for `fetch`. */
 export function fetchWire(clock: Pick<Clock, "setTimeout">): Wire<Response> {
   return {
     async flushScripts() {},
@@ -135,7 +132,6 @@ export type Garbage =
 
 const PAGE = "<!doctype html><html><head><title>Bad gateway</title></head><body>Bad gateway</body></html>";
 
-/** Returns a 200 response with a corrupted body. */
 async function garbled(answer: Response, garbage: Garbage): Promise<Response> {
   const body = damage(await answer.text(), garbage);
   const type = garbage === "html" ? "text/html" : "application/json";
@@ -166,7 +162,7 @@ function wrongType(value: unknown): unknown {
   return value === null ? {} : value;
 }
 
-/** Replaces the primitive values in a JSON string. Invalid JSON is returned unchanged. */
+/** Invalid JSON is returned unchanged. */
 function mapValues(json: string, replace: (value: unknown) => unknown): string {
   try {
     return JSON.stringify(JSON.parse(json, (_key, value: unknown) => replace(value)));

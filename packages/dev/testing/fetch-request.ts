@@ -9,7 +9,7 @@ export interface ReadRequest {
   readonly signal: AbortSignal | null;
 }
 
-/** Reads the arguments of `fetch`. Returns synchronously if the body is a string, as REST clients send it. */
+/** Returns synchronously if the body is a string, as REST clients send it. */
 export function readRequest(
   input: RequestInfo | URL,
   init: RequestInit = {},

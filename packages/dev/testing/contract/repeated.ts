@@ -2,7 +2,6 @@ import type { Lease, Locks, Reply, Store } from "@holdfast/sdk";
 import { expect, it } from "vitest";
 import { type ContractClients, createScript } from "./clients.ts";
 
-/** Executes every request twice and returns the second reply. */
 function repeating(store: Store): Store {
   return {
     ...store,

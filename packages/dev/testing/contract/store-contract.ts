@@ -15,7 +15,6 @@ import { waitingContract, wakeUpContract } from "./waiting.ts";
 
 export type { StoreContract } from "./clients.ts";
 
-/** Registers the tests that every lock must pass, regardless of transport. */
 export function locksContract(clients: ContractClients): void {
   describe("mutexes", () => mutexContract(clients));
   describe("waiting", () => waitingContract(clients));

@@ -4,7 +4,6 @@ import type { History, NameHistory } from "./history.ts";
 /** Checks a history for one kind of violation. Each event costs O(1) or O(log n). */
 export type Check = (history: History, measures: Measures, report: Report) => void;
 
-/** Checks each lock independently. */
 export function perName(check: (name: NameHistory, measures: Measures, report: Report) => void): Check {
   return ({ names }, measures, report) => {
     for (const name of names.values()) check(name, measures, report);
@@ -113,7 +112,6 @@ export interface CheckOptions {
   readonly remembered?: number;
 }
 
-/** The options with defaults applied. */
 export type Measures = Omit<CheckOptions, "checks"> & { readonly toleranceMs: number };
 
 export const DEFAULT_TOLERANCE_MS = 5;

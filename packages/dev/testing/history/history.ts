@@ -12,7 +12,6 @@ import { countWhile, FaultIndex } from "./intervals.ts";
 import { bounded, createRecord, findFence, type Noted, type OperationRecord } from "./operation-record.ts";
 import { readServed, type Served } from "./served.ts";
 
-/** A history, indexed by operation and name. */
 export interface History {
   readonly events: readonly HistoryEvent[];
   readonly operations: ReadonlyMap<Operation, OperationRecord>;
@@ -25,8 +24,6 @@ export interface History {
 }
 
 /**
- * Groups a history's events by operation and by lock.
- *
  * @param toleranceMs how long after expiration a lease may still be extended. This allows for clocks that count only
  * whole milliseconds.
  */
@@ -81,7 +78,7 @@ export function readHistory(events: readonly HistoryEvent[], toleranceMs: number
 
 type OfOperation = Exclude<Extract<HistoryEvent, { op: Operation }>, { type: "invoked" | "withdrawn" }>;
 
-/** Adds an event to its operation's record. For one-time events, keeps only the first; a check reports duplicates. */
+/** For one-time events, keeps only the first; a check reports duplicates. */
 function note(record: OperationRecord, event: Noted<OfOperation>, toleranceMs: number): void {
   const { reliance, conversions } = record;
   switch (event.type) {
@@ -163,7 +160,6 @@ function grantedAt(name: NameHistory, record: OperationRecord): number {
   return serve?.from ?? record.invoked.at;
 }
 
-/** The history of one lock. */
 export class NameHistory {
   readonly history: History;
   readonly name: string;
@@ -182,7 +178,6 @@ export class NameHistory {
     this.name = name;
   }
 
-  /** The server's latest state at that time. */
   stateAt(moment: number): ServerState | undefined {
     const { states } = this;
     return states[countWhile(states.length, (i) => (states[i] as ServerState).at <= moment) - 1];

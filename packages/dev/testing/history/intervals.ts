@@ -21,7 +21,6 @@ export class Intervals {
     }
   }
 
-  /** The first time between `from` and `to` that is in an interval. */
   firstIn(from: number, to: number): number | undefined {
     if (this.endOf(from) >= from) return from;
     const next = this.#from[this.#begunBy(from)];
@@ -32,7 +31,6 @@ export class Intervals {
     return this.firstIn(from, to) !== undefined;
   }
 
-  /** Whether an interval starts between `from` and `to`. */
   beginIn(from: number, to: number): boolean {
     const next = this.#from[countWhile(this.#from.length, (i) => (this.#from[i] as number) < from)];
     return next !== undefined && next <= to;
@@ -66,7 +64,6 @@ interface Caller {
 
 type OfClient = (client: string) => Intervals;
 
-/** Finds the faults that affected a client or the server at a given time. */
 export class FaultIndex {
   /** When the server lost leases or its clock jumped. */
   readonly exclusion: Intervals;
@@ -149,7 +146,6 @@ function intervals(faults: readonly Fault[]): Intervals {
   return new Intervals(faults.map(({ at, until = at }) => ({ at, until })));
 }
 
-/** Looks up a client's faults, including server faults. */
 function byClient(faults: readonly Fault[]): OfClient {
   const found = new Map<string, Intervals>();
   return (client) => {

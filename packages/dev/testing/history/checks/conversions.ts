@@ -83,7 +83,6 @@ export function listStretches({ reliance, weight, conversions }: OperationRecord
   return stretches;
 }
 
-/** The latest weight the holder could rely on as of `at`. */
 export function weightAt(record: OperationRecord, at: number): number {
   const stretches = listStretches(record, Number.POSITIVE_INFINITY);
   return stretches.findLast(({ from }) => from <= at)?.weight ?? record.weight;

@@ -25,7 +25,6 @@ export const agreement: Check = perName((named, _, report) => {
   }
 });
 
-/** Finds a period in which the server held less than the holder relied on. */
 function gapIn(
   { from, to, weight }: Stretch,
   serves: readonly Serve[],

@@ -54,7 +54,6 @@ function findPlaceEnd(record: OperationRecord | undefined): number {
 interface Due {
   readonly at: number;
   readonly how: string;
-  /** The deadline for removal from the server. */
   readonly by: number;
 }
 

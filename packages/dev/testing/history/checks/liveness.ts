@@ -2,7 +2,6 @@ import { type Check, perName, timeWords } from "../check.ts";
 import type { Fault, Operation } from "../events.ts";
 import { freeFrom } from "../served.ts";
 
-/** No client waits forever or beyond its timeout. */
 export const liveness: Check = (history, measures, report) => {
   endless(history, measures, report);
   overdue(history, measures, report);
@@ -104,8 +103,7 @@ const calm = perName(({ history, name, states }, { promptMs, aftermathMs }, repo
     const nextAt = states[i + 1]?.at ?? lastAt;
     const free = freeFrom(state, weight);
     if (first?.op !== op) first = { op, since: state.at, free };
-    // Update the time at which the lock becomes free. If it was already free and nobody jumped the queue, keep the
-    // earlier time.
+    // If the lock was already free and nobody jumped the queue, keep the earlier time.
     else if (first.free > state.at || free > state.at) first.free = free;
     const by = first.free + promptMs;
     if (by >= nextAt || (ended && ended.at <= by) || (granted && granted.at <= by)) return;

@@ -78,7 +78,6 @@ export const withdrawals: Check = perName(({ history, name, states, withdrawn },
   const cancelled = new Map<string, Withdrawn>();
   let next = 0;
   states.forEach(({ at, holders, queue }, i) => {
-    // Check each cancellation against the state that was current when it was recorded, and every later state.
     for (let one = withdrawn[next]; one && one.state <= i; one = withdrawn[++next])
       cancelled.set(encodeKey(one), one);
     if (cancelled.size === 0) return;

@@ -37,7 +37,6 @@ export const successors: Check = perName((named, measures, report) => {
   }
 });
 
-/** The first live waiter behind dead holders, and its deadline for acquiring the lock. */
 function successorAt(named: NameHistory, at: number, { promptMs = 0, claimMs: usualMs = 0 }: Measures) {
   const state = named.stateAt(at);
   const records = (entries: readonly { op: string }[]) =>

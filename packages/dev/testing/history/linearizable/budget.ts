@@ -1,4 +1,3 @@
-/** Limits the steps of a search. */
 export class Budget {
   spent = 0;
   readonly #steps: number;
@@ -7,7 +6,7 @@ export class Budget {
     this.#steps = steps;
   }
 
-  /** Counts a step. Returns false if the budget is exhausted, leaving results incomplete. */
+  /** Returns false if the budget is exhausted, leaving results incomplete. */
   spend(): boolean {
     return ++this.spent <= this.#steps;
   }

@@ -128,8 +128,7 @@ export function listItems(name: NameHistory, model: LockModel, lingerMs: number)
       const to = Math.min(reliance.to, conversions[0]?.asked.at ?? NEVER, exemptFrom(name, record));
       const gone = released?.outcome === "released" ? released.index : NEVER;
       const free = Math.min(rightBefore(history.events, to), gone);
-      // If there was never a time when the holder could rely on the lease, we know nothing about the lease. Model it as
-      // a ghost.
+      // If there was never a time when the holder could rely on the lease, we know nothing about the lease.
       add(to <= reliance.from ? ghost : { ...ghost, kind: "lease", due: granted.index, free, gone });
     } else if (ended?.type !== "failed") add(ghost);
     // Ignore a rejected call for multiple locks, because we can't tell which lock caused the rejection.
@@ -145,7 +144,6 @@ export function listItems(name: NameHistory, model: LockModel, lingerMs: number)
   return items;
 }
 
-/** When a client was, or may have been, waiting for the lock. */
 function waitingTimes({ history, asked }: NameHistory, lingerMs: number): Intervals {
   const waiters = asked.filter(({ waits }) => waits);
   return new Intervals(

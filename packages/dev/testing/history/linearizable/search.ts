@@ -76,7 +76,6 @@ function listSteps(items: readonly Item[]): Step[] {
   return steps.sort((a, b) => a.place - b.place);
 }
 
-/** The configurations that can follow a step; none if it is impossible. */
 function follow(before: Configuration, { place, what, item }: Step, limits: Limits): Configuration[] {
   if (what === "call") return [called(before, item, limits.capacity)];
   const ways = before.unexplained.length > 0 ? explained(before, limits, place) : [before];
