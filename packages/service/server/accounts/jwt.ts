@@ -25,7 +25,6 @@ const getVerifiers = /* @__PURE__ */ perService(
     new Map(options.jwt.map((issuer) => [issuer.issuer, { issuer, keys: createKeyLookup(issuer) }] as const)),
 );
 
-/** Whether the string has three nonempty base64url parts, including the signature. */
 export function looksLikeJwt(text: string): boolean {
   return /^[\w-]+\.[\w-]+\.[\w-]+$/.test(text);
 }
@@ -72,7 +71,6 @@ async function verifyPayload(
   }
 }
 
-/** Reads the unverified issuer to select its keys. */
 function issuerIn(token: string): string | undefined {
   try {
     return decodeJwt(token).iss;
@@ -98,7 +96,6 @@ function toProblem(error: unknown): Problem {
   return invalidToken("The token is not valid.");
 }
 
-/** Backoff after a failed request to an issuer. */
 const PAUSE_MS = 5000;
 const TIMEOUT_MS = 3000;
 

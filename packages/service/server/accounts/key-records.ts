@@ -4,7 +4,7 @@ import { randomToken } from "../digest.ts";
 import { awaitReply, newerFormat, parseStored } from "../instance/database.ts";
 import type { Service } from "../instance/service.ts";
 
-/** A stored API key record. Contains the key's SHA-256 hash, never the key itself. */
+/** Contains the key's SHA-256 hash, never the key itself. */
 
 export type KeyRecord = Omit<KeyInfo, "shown"> & { readonly sha256: string };
 /** Stored values aren't validated against limits, which may differ between versions. */

@@ -126,11 +126,9 @@ function toKeyInfo({ sha256: _, ...record }: KeyRecord): KeyInfo {
   return { ...record, shown: `hf_${record.id}_…` };
 }
 
-/** Lists with more keys than this are cached. */
 const FEW = 1000;
 const FRESH_MS = 5000;
 
-/** One tenant's keys, or every tenant's keys for the operator. */
 const allKeys = /* @__PURE__ */ cached(
   async ({ service, tenant }) => {
     return tenant === undefined ? keysOfAll(service) : keysOfTenant(service, tenant);

@@ -18,7 +18,6 @@ function hasScope({ scopes }: Principal, scope: Scope): boolean {
   return scopes.includes(scope) || (scope === "locks:take-over" && scopes.includes("locks:admin"));
 }
 
-/** Whether the principal can read the body and headers of responses stored by `idempotent`. */
 export function mayReadResponses(principal: Principal): boolean {
   return hasScope(principal, "locks:acquire") || hasScope(principal, "locks:admin");
 }
@@ -29,16 +28,12 @@ export function mayReadResponses(principal: Principal): boolean {
  */
 const MIN_STREAM_MS = 1000;
 
-/** Returns the principal's maximum stream duration, or `Infinity` if it never expires. */
 export function msUntilExpiry({ expiresAt = Number.POSITIVE_INFINITY }: Principal): number {
   return Math.max(expiresAt - Date.now(), MIN_STREAM_MS);
 }
 
 export { mayName, mayPrefix };
 
-/**
- * If one prefix starts with the other, returns an array containing the longer prefix. Otherwise returns an empty array.
- */
 export function commonPrefix(one: string, other: string): string[] {
   if (one.startsWith(other)) return [one];
   return other.startsWith(one) ? [other] : [];
@@ -77,7 +72,6 @@ export function checkTtl(c: ServiceContext, ttlMs: number, field = "ttlMs"): voi
 
 type Rights = Pick<Principal, "scopes" | "prefixes" | "maxTtlMs" | "rateLimit" | "expiresAt">;
 
-/** Describes a permission that the principal lacks, or returns `undefined` if it has them all. */
 export function findMissingRight(principal: Principal, rights: Rights): string | undefined {
   const scope = rights.scopes.find((wanted) => !hasScope(principal, wanted));
   if (scope !== undefined) return `the ${scope} scope`;
@@ -88,7 +82,6 @@ export function findMissingRight(principal: Principal, rights: Rights): string |
   return undefined;
 }
 
-/** `undefined` means no limit. */
 function exceeds(wanted = Number.POSITIVE_INFINITY, own = Number.POSITIVE_INFINITY): boolean {
   return wanted > own;
 }
@@ -99,7 +92,6 @@ function isFaster(wanted: Rights["rateLimit"], own: Rights["rateLimit"]): boolea
   return wanted.requests > own.requests || wanted.requests * own.windowMs > own.requests * wanted.windowMs;
 }
 
-/** Returns the requested permissions, inheriting omitted limits from the creator. */
 export function grantable(
   principal: Principal,
   wanted: CreateKeyRequest & { prefixes: string[] },

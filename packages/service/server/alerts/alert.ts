@@ -14,7 +14,6 @@ export interface Alert {
   /** When the problem started, in milliseconds since the epoch. */
   readonly since: number;
   readonly text: string;
-  /** The URL of the related dashboard page. */
   readonly url: string;
 }
 
@@ -72,10 +71,7 @@ function toPath(name: string): string {
 /** Line breaks, other control characters, bidirectional controls, and unpaired surrogates. */
 const UNPRINTABLE = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
 
-/**
- * Escapes unprintable characters. Names, errors, and reasons are user input, so a line break in one could fake an
- * additional alert.
- */
+/** Names, errors, and reasons are user input, so a line break in one could fake an additional alert. */
 function toOneLine(text: string): string {
   return text.replace(UNPRINTABLE, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }

@@ -10,17 +10,14 @@ export interface Reported {
   readonly open: readonly OpenAlert[];
   /** After a grouped alert, new problems for that rule are held back until this time. */
   readonly quiet: Partial<Record<Rule, number>>;
-  /** ID of the last reported loss. */
   readonly loss: string;
   /** Start time of the check that stored this record. */
   readonly checkedAt: number;
 }
 
-/** An unresolved alert and the problems it covers. */
 interface OpenAlert {
   readonly alert: Alert;
   readonly keys: readonly string[];
-  /** Start time of each problem, by key. */
   readonly since?: Readonly<Record<string, number>>;
 }
 
@@ -53,7 +50,6 @@ const RENEW_MS = 86_400_000;
  */
 const MAX_CHECK_MS = 60_000;
 
-/** Returns the new and resolved alerts that a webhook hasn't received yet. */
 export function findChanges(before: Reported, check: Check, options: AlertsOptions): Changes {
   const ageMs = check.startedAt - before.checkedAt;
   // Another instance has already reported a newer check. Report nothing, because this check's older data would undo

@@ -24,9 +24,7 @@ interface Task {
   readonly readsAllJobs: boolean;
 }
 
-/**
- * Reads a tenant's locks, jobs, and losses, and schedules its next check. If one read fails, the others are still used.
- */
+/** If one read fails, the others are still used. */
 export async function checkTenant(
   context: TenantContext,
   alerts: AlertsOptions,

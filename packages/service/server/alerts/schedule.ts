@@ -20,14 +20,12 @@ export interface Plan {
   readonly historyAt?: number | undefined;
   /** Like `nextAt`, but only for locks and jobs. Legacy plans lack it. */
   readonly inventoryAt?: number | undefined;
-  /** The most recently recorded job failure. */
   readonly failure: string;
 }
 
 export interface Signals {
   readonly readAt: number;
   readonly plans: readonly Plan[];
-  /** Time of the latest service activity. */
   readonly activeAt: number;
   /** Tenants with a new job failure since their last check. */
   readonly failed: ReadonlySet<string | undefined>;
@@ -44,8 +42,8 @@ const ACTIVE_MS = NOTE_EVERY_MS + 10_000;
 const latest = /* @__PURE__ */ perService((): { signals?: Signals } => ({}));
 
 /**
- * Reads the data that decides which tenants are due. `/healthz` also calls this as its probe. The result is cached
- * briefly, so the alert check that follows needs no extra command.
+ * `/healthz` also calls this as its probe. The result is cached briefly, so the alert check that follows needs no extra
+ * command.
  */
 export async function readSignals(context: TenantContext): Promise<Signals> {
   const known = latest(context.service);
@@ -85,7 +83,6 @@ export function latestFailure(failures: string): string {
   return failures.split("\n", 1)[0] ?? "";
 }
 
-/** Whether there may have been activity since the check. */
 export function wasActive(plan: Plan | undefined, activeAt: number): boolean {
   return plan === undefined || activeAt + ACTIVE_MS > plan.checkedAt;
 }

@@ -53,8 +53,8 @@ export async function sendChanges(
 }
 
 /**
- * Sends changes to one webhook. Claims each subject first, so only one instance sends that subject's alerts. Returns
- * the subjects that still have unsent changes.
+ * Claims each subject first, so only one instance sends that subject's alerts. Returns the subjects that still have
+ * unsent changes.
  */
 async function sendTo(
   own: TenantContext,

@@ -23,7 +23,6 @@ import {
  * wait  a live waiter has waited for waitedMs      none has waited half that long, so a slow queue alerts once
  */
 
-/** The data that one check read for a tenant. */
 export interface Check {
   readonly startedAt: number;
   readonly now: number;

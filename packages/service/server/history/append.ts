@@ -19,7 +19,6 @@ const MAX_LOSSES = 200;
 
 const renewals = /* @__PURE__ */ mapPerService<number>(1000);
 
-/** Appends events to a tenant's history, updates the counters, and notifies subscribers. */
 export async function appendEvents(context: TenantContext, events: readonly Event[]): Promise<void> {
   const { service, db, keys } = context;
   const { keepMs } = service.options.history;

@@ -29,7 +29,6 @@ export class Feed {
    */
   readonly #listeners = new Map<AbortSignal, number>();
   #readingSince = 0;
-  /** Each follower's wake-up callback. */
   readonly followers: Set<() => void> = new Set();
 
   constructor(service: Service, key: string) {
@@ -109,7 +108,6 @@ export class Feed {
     return this.last !== undefined && !isAfter(this.#from, id);
   }
 
-  /** Returns the events after this ID, and the last ID read. */
   async after(id: string): Promise<{ readonly entries: readonly Entry[]; readonly last: string }> {
     const { last: reached = id } = this;
     if (this.covers(id)) {

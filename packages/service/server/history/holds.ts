@@ -40,11 +40,7 @@ const ENDS = /* @__PURE__ */ EVENT_TYPES.filter(
   (type) => !["queued", "acquired", "converted"].includes(type),
 );
 
-/**
- * Returns a lock's open leases after applying these events.
- *
- * @param ended - The latest lease end for each holder. Updated from these events.
- */
+/** @param ended - The latest lease end for each holder. Updated from these events. */
 export function heldAfter(
   before: Holds,
   events: readonly LockEventBody[],
@@ -142,7 +138,7 @@ function decode(text: string | null | undefined): Holds {
 /** Returns who acquired a lease: the key's label, the JWT's subject, or `operator`. */
 export type FindActor = (name: string, hash: string) => string | undefined;
 
-/** Looks up these locks' holders in the history. Very short leases may not have been recorded. */
+/** Very short leases may not have been recorded. */
 export async function readActors(context: TenantContext, names: readonly string[]): Promise<FindActor> {
   if (names.length === 0 || !context.service.options.hasHistory) return () => undefined;
   // If the read fails, holders are still shown by hash.

@@ -52,7 +52,7 @@ export interface Following {
   readonly wanted: (event: LockEventBody) => boolean;
   /** The last event ID the client received. If omitted, only new events are sent. */
   readonly after?: string | undefined;
-  /** The client's request. Its signal aborts when the client disconnects. */
+  /** The request's signal aborts when the client disconnects. */
   readonly request?: Pick<Request, "signal"> | undefined;
   /** The stream ends after this many database reads. Default: unlimited. */
   readonly maxReads?: number | undefined;

@@ -63,7 +63,7 @@ export async function positionAndDue({ db: { redis }, keys }: TenantContext, ove
   };
 }
 
-/** Stores a step's results. Returns false if another instance got there first; the caller must then discard them. */
+/** Returns false if another instance got there first; the caller must then discard the step's results. */
 export async function storeStep(
   { db: { redis }, keys }: TenantContext,
   from: Position,

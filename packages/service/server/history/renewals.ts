@@ -18,7 +18,6 @@ const STORE_EVERY_MS = 30_000;
 /** How long a stored renewal outlives its lease, capped at the history's retention. */
 const KEPT_MS = DAY_MS;
 
-/** Indexed by database key. */
 const served = /* @__PURE__ */ mapPerService<Renewal & { readonly storedAt: number }>(10_000);
 
 /** Returns whether this instance has renewed the lease before. */
@@ -42,7 +41,6 @@ export function rememberRenewal(
   return before !== undefined;
 }
 
-/** Returns a lock's leases, updated with the renewals this instance served. */
 export function withServedRenewals(context: TenantContext, name: string, holds: Holds): Holds {
   const known = served(context.service);
   return new Map(
@@ -50,7 +48,6 @@ export function withServedRenewals(context: TenantContext, name: string, holds: 
   );
 }
 
-/** Returns the lease with the latest expiration stored by any instance. */
 export async function withStoredRenewal(
   context: TenantContext,
   name: string,

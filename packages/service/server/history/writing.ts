@@ -7,7 +7,7 @@ import { noteUsage } from "../inventory/lock-index.ts";
 import { inParts } from "../lists.ts";
 import { appendEvents } from "./append.ts";
 
-/** An unwritten event. The database assigns its ID. */
+/** The database assigns an event's ID. */
 export type NewEvent = Omit<LockEventBody, "id">;
 
 /** How long duplicate reports of a loss are ignored. */
@@ -40,9 +40,7 @@ async function write(context: TenantContext, events: readonly NewEvent[]): Promi
   }
 }
 
-/**
- * Drops losses that are already recorded. Both history processing and a paused holder can report the same expiration.
- */
+/** Both history processing and a paused holder can report the same expiration. */
 async function withoutKnownLosses(
   context: TenantContext,
   events: readonly NewEvent[],

@@ -36,7 +36,7 @@ export class Batch {
     ];
   }
 
-  /** Whether the budget allows `count` more database requests. Resumable work checks this before each step. */
+  /** Resumable work checks this before each step. */
   hasRequests(count: number): boolean {
     return this.#requests + count <= MAX_REQUESTS;
   }

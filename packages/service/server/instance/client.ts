@@ -2,7 +2,6 @@ import { Redis, type Requester, type UpstashRequest } from "@upstash/redis/cloud
 import { describeErrorPage, describeFetchError } from "../outbound.ts";
 import { type Command, DatabaseUnavailable } from "./database.ts";
 
-/** A command's result, or the server's error line. */
 export type CommandReply = { readonly result?: unknown; readonly error?: string };
 
 export interface Address {
@@ -30,7 +29,6 @@ export class RedisClient extends Redis {
     else explainFailures(this.client, this.address);
   }
 
-  /** Sends the commands in one request. */
   async sendAll(commands: readonly Command[]): Promise<CommandReply[]> {
     const replies: unknown = await this.client.request({ path: ["pipeline"], body: commands });
     if (!Array.isArray(replies)) throw new TypeError("The database reply is not an array.");

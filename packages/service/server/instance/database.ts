@@ -19,7 +19,6 @@ export function parseStored(text: unknown): Readonly<Record<string, unknown>> | 
   }
 }
 
-/** Like `parseStored`, but treats objects in a newer format as missing. */
 export function readStored<T extends object>(text: unknown): Partial<T> | undefined {
   const stored = parseStored(text);
   return stored === "newer" ? undefined : (stored as Partial<T> | undefined);
@@ -68,7 +67,6 @@ export function databaseProblem(error: unknown): Problem {
   });
 }
 
-/** A request to the database failed or timed out. */
 export class DatabaseUnavailable extends Problem {
   readonly explanation: string;
 

@@ -54,7 +54,7 @@ function withoutHost(message: string): string {
   return message.replace(/\. Its host is \S*\w/g, "");
 }
 
-/** Formats the error's name and stack on one line. Omits the message, which could contain caller data. */
+/** Omits the message, which could contain caller data. */
 export function unexpected(error: unknown): string {
   const { name, stack = "" } = error instanceof Error ? error : new Error("not an Error");
   const frames = stack.split("\n").filter((line) => /^\s+at /.test(line));
