@@ -9,7 +9,7 @@ export interface Nodes {
   readonly labels: readonly string[];
   readonly clients: readonly RedisClient[];
   /**
-   * Returns the store for one request. Cleanup on slow nodes continues after the response.
+   * Cleanup on slow nodes continues after the response.
    *
    * @param stores - Overrides the nodes' stores.
    */

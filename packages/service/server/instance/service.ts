@@ -14,7 +14,7 @@ export interface Service {
   readonly store: Store & Required<Pick<Store, "subscribe">>;
   readonly nodes: Nodes | undefined;
   readonly redis: RedisClient;
-  /** Returns the lock store. On a quorum, its cleanup continues after the response. */
+  /** On a quorum, the store's cleanup continues after the response. */
   lockStore(waitUntil: (work: Promise<unknown>) => void): Store;
   /** The namespace for a tenant's locks. The service's own keys start with `<namespace>:svc:`. */
   namespaceOf(owner: { readonly tenant?: string | undefined }): string;
@@ -41,7 +41,6 @@ export function getService(options: LockServiceOptions): Service {
   return service;
 }
 
-/** Lazily creates state once per service. */
 export function perService<T>(make: (service: Service) => T): (service: Service) => T {
   const valueByService = new WeakMap<Service, T>();
   return (service) => {
@@ -51,7 +50,6 @@ export function perService<T>(make: (service: Service) => T): (service: Service)
   };
 }
 
-/** Like `perService`, for a bounded map. */
 export function mapPerService<V>(max: number): (service: Service) => Map<string, V> {
   return perService(() => new BoundedMap<string, V>(max));
 }

@@ -5,7 +5,6 @@ import { Batch } from "./batch.ts";
 import type { ServiceContext } from "./context.ts";
 import type { Service } from "./service.ts";
 
-/** Context for accessing one tenant's data, scoped to one HTTP request. */
 export interface TenantContext {
   readonly service: Service;
   /** Undefined for the operator's own locks. */
@@ -29,7 +28,6 @@ export function forTenant(
   return { ...common, tenant, keys: tenantKeys(common.service, tenant) };
 }
 
-/** Returns a lock store for bulk reads. */
 export function batchedLockStore({ service, db, waitUntil }: TenantContext): Store {
   return service.nodes?.storeFor(waitUntil, db.lockStores) ?? db.store;
 }

@@ -36,7 +36,6 @@ export function sortKeys({ options }: Service, keys: readonly string[]): Found {
   return found;
 }
 
-/** Adds the names to each tenant's lock index and job list. */
 export async function storeFound(context: TenantContext, found: Found): Promise<void> {
   const tenants = [...found.keys()].filter((tenant) => tenant !== undefined);
   const ofTenants = [...found].flatMap(([tenant, { locks, jobs }]) => {
@@ -52,10 +51,7 @@ export async function addFoundTenants(context: TenantContext, tenants: readonly 
   await awaitReply(addTenants(context, tenants, Date.now() - FOUND_AGO_MS));
 }
 
-/**
- * Adds scanned jobs to the job list. Jobs normally add themselves, but a job that has only run on Holdfast's first
- * release isn't listed yet.
- */
+/** Jobs normally add themselves, but a job that has only run on Holdfast's first release isn't listed yet. */
 async function listJobs(context: TenantContext, jobs: readonly string[]): Promise<void> {
   const { list } = createJobOverview(context.db.store, context.service.namespaceOf(context));
   const parts = inParts(jobs, JOBS_PER_COMMAND);

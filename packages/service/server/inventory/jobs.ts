@@ -156,8 +156,8 @@ function summarize(found: FoundJob): SeenJob {
 }
 
 /**
- * Whether the job has failed. Checks `error` instead of `state`, because `jobStatus` keeps `error` set until the job
- * succeeds. `state` can change before then, such as when the next run starts.
+ * Checks `error` instead of `state`, because `jobStatus` keeps `error` set until the job succeeds. `state` can change
+ * before then, such as when the next run starts.
  */
 export function hasFailed({ error }: SeenJob): boolean {
   return error !== null;

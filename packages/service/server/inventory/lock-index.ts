@@ -101,7 +101,6 @@ async function addNames(
   await Promise.all([...adding, renews && setTtl()]);
 }
 
-/** Returns each lock name with its last recorded use. */
 export async function readIndex({ db, keys }: TenantContext): Promise<Map<string, number>> {
   const flat = await awaitReply(
     db.redis.zrange<string[]>(keys.locks, -MAX_LOCKS - 1, -1, { withScores: true }),
@@ -112,10 +111,7 @@ export async function readIndex({ db, keys }: TenantContext): Promise<Map<string
   return names;
 }
 
-/**
- * Removes locks that are no longer in use. Deletes by timestamp rather than by name, so a lock that was acquired and
- * indexed in the meantime is kept.
- */
+/** Deletes by timestamp rather than by name, so a lock that was acquired and indexed in the meantime is kept. */
 export async function pruneIndex(
   context: TenantContext,
   index: ReadonlyMap<string, number>,

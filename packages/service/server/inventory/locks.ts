@@ -10,10 +10,7 @@ import { MAX_LOCKS, pruneIndex, readIndex } from "./lock-index.ts";
 import { advanceScan, SCAN_PACE, type Scan } from "./scan.ts";
 import type { SeenLock } from "./seen-lock.ts";
 
-/**
- * All of a tenant's locks. Reading just one page of locks isn't enough, because the lock with the longest queue could
- * be on another page.
- */
+/** Reading just one page of locks isn't enough, because the lock with the longest queue could be on another page. */
 export interface AllLocks {
   readonly locks: readonly SeenLock[];
   readonly readAt: number;
@@ -21,7 +18,6 @@ export interface AllLocks {
   readonly scannedAt: number | undefined;
   /** Whether all known names were read. */
   readonly allRead: boolean;
-  /** Whether `allRead` is true and the scan is complete. */
   readonly complete: boolean;
 }
 
@@ -39,7 +35,6 @@ const NAMES_PER_SCRIPT = 50;
 const FRESH_PER_LOCK_MS = 0.5;
 const FEW_LOCKS = 200;
 
-/** Returns the locks to display, along with the scan used. */
 export const viewLocks = /* @__PURE__ */ cached(
   async (context) => {
     const scan = await advanceScan(context, SCAN_PACE.viewer, READ_REQUESTS);
@@ -48,7 +43,6 @@ export const viewLocks = /* @__PURE__ */ cached(
   ({ locks }) => (locks.length > FEW_LOCKS ? locks.length * FRESH_PER_LOCK_MS : 0),
 );
 
-/** Reads all known locks that are in use. */
 export async function readLocks(context: TenantContext, scan: Scan, shown: ShownHolder): Promise<AllLocks> {
   const readAt = Date.now();
   const index = scan.exact ? undefined : await readIndex(context);

@@ -10,10 +10,7 @@ export function chooseSharedLocks(locks: readonly SeenLock[]): SeenLock[] {
   return shared.sort((a, b) => b.holders - a.holders).slice(0, MAX_INSPECTED);
 }
 
-/**
- * Replaces a shared lock's displayed holder with its oldest one. Lists show the holder whose lease expires first, which
- * would hide a stuck holder from alerts and metrics.
- */
+/** Lists show the holder whose lease expires first, which would hide a stuck holder from alerts and metrics. */
 export function withOldestHolder(lock: SeenLock, { holders, used, serverNow }: InspectReply): SeenLock {
   if (!mayHideOlderHolder(lock)) return lock;
   const [oldest] = holders.toSorted((a, b) => a.fence - b.fence);

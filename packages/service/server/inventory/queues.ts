@@ -10,10 +10,7 @@ const MAX_LONGEST = 50;
 const OLD_MS = 60_000;
 const MAX_OLD = 500;
 
-/**
- * Updates the lock with its number of dead waiters and when its first live waiter joined. A killed process stays queued
- * until it reaches the front, and only inspecting the lock reveals that it's dead.
- */
+/** A killed process stays queued until it reaches the front, and only inspecting the lock reveals that it's dead. */
 export function withLiveWaiters(lock: SeenLock, { waiters, waiting, serverNow }: InspectReply): SeenLock {
   const alive = waiters.filter(({ gone }) => !gone);
   // If all inspected waiters are dead, assume that the rest of the queue is alive. Use the last inspected waiter's join

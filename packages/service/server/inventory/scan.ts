@@ -62,11 +62,7 @@ export interface Scan {
   readonly nextAt: number;
 }
 
-/**
- * Runs the scan steps that are due.
- *
- * @param reserve - How many database requests the caller needs afterward.
- */
+/** @param reserve - How many database requests the caller needs afterward. */
 export async function advanceScan(context: TenantContext, pace: Pace, reserve: number): Promise<Scan> {
   const { service, db } = context;
   const { scan: key } = sharedKeys(service);
@@ -110,9 +106,8 @@ export async function advanceScan(context: TenantContext, pace: Pace, reserve: n
 }
 
 /**
- * Tries to claim the next steps for this request, and returns whether it succeeded. Each scan position has its own
- * claim key, so a claim never needs releasing. A database error counts as a failed claim, because that database
- * couldn't store the results either.
+ * Each scan position has its own claim key, so a claim never needs releasing. A database error counts as a failed
+ * claim, because that database couldn't store the results either.
  */
 async function claimSteps({ service, db }: TenantContext, { current, last }: Progress): Promise<boolean> {
   const { startedAt, steps } = current ?? last ?? {};

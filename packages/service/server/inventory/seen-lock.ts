@@ -5,7 +5,6 @@ export type SeenLock = Omit<RecordedLock, "holder"> & {
   readonly gone?: number;
   /** `waitingSince` on the database's clock, which is stable across reads. */
   readonly joinedAt?: number | undefined;
-  /** Whether `holder` is the oldest of all holders. */
   readonly hasOldestHolder?: boolean;
   readonly holder:
     | (Omit<NonNullable<RecordedLock["holder"]>, "attempt" | "fence"> & {
@@ -23,12 +22,10 @@ export function liveWaiters({ waiting, gone = 0 }: SeenLock): number {
   return Math.max(0, waiting - gone);
 }
 
-/** Whether a holder other than `holder` may have held the lock for longer. */
 export function mayHideOlderHolder({ holders, holder, hasOldestHolder }: SeenLock): boolean {
   return holders > (holder ? 1 : 0) && !hasOldestHolder;
 }
 
-/** Whether the attempt is a leader election candidate. */
 export function isElection(attempt: string | undefined): boolean {
   return /^(hf\.[\w-]{16}\.election-|election:)/.test(attempt ?? "");
 }

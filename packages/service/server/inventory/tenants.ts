@@ -14,7 +14,6 @@ export interface Tenants {
   readonly complete: boolean;
 }
 
-/** Returns tenants that used the service recently or whose locks or jobs the scan found. */
 export async function readTenants({ service, db }: TenantContext, { exact }: Scan): Promise<Tenants> {
   const since = Date.now() - Math.max(MIN_KNOWN_MS, service.options.history.keepMs);
   const range = { byScore: true, rev: true, withScores: true, offset: 0, count: MAX_TENANTS + 1 } as const;

@@ -14,8 +14,6 @@ import { clientGone, unlessStopping } from "./delivery.ts";
 import type { LockRequest } from "./lock-request.ts";
 
 /**
- * Waits for the locks while the client's request is open.
- *
  * @param noted - Resolves once the caller is recorded, if recording has started.
  * @returns the grant, or an empty response if the client disconnected.
  */

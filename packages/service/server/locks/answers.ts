@@ -66,7 +66,6 @@ export function tooLong(
   return held(turnedAway ? "queue-full" : "held", error.message, error, others);
 }
 
-/** Zero-based index of the unavailable lock. */
 function blockedBy({ body }: LockRequest, name: string) {
   return "names" in body && { blocked: Math.max(0, body.names.indexOf(name)) };
 }

@@ -27,7 +27,7 @@ export interface Caller {
 /** How long a caller record outlives its lease. Exceeds the longest gap between a waiter's requests. */
 const SPARE_MS = 600_000;
 
-/** Records an attempt's caller. Failures don't fail the request; the attempt's next request retries. */
+/** Failures don't fail the request; the attempt's next request retries. */
 export function noteCaller(c: ServiceContext, attempt: string, { body, steals }: LockRequest): Promise<void> {
   if (c.var.principal.via === "operator") return Promise.resolve();
   return withNote(c, attempt, (key) => write(c, key, body.waitMs + body.ttlMs + SPARE_MS, steals));
@@ -64,7 +64,6 @@ async function write(c: ServiceContext, key: string, px: number, tookOver?: bool
   await awaitReply(tenantContext(c).db.redis.set(key, JSON.stringify(caller), { px }));
 }
 
-/** Returns the known callers by attempt hash. */
 export async function readCallers(
   context: TenantContext,
   hashes: readonly string[],

@@ -33,7 +33,7 @@ export async function completeClaim(c: ServiceContext, given: Given): Promise<Cl
   return newClaim(c, given);
 }
 
-/** Builds the claim for a lease the caller says it holds. The store verifies it. */
+/** The store verifies the claim. */
 export async function heldClaim(
   c: ServiceContext,
   { owner, attemptId }: { readonly owner: string; readonly attemptId?: string | undefined },

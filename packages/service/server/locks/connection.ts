@@ -20,10 +20,7 @@ import { countNotice } from "../instance/notices.ts";
 import { tenantContext } from "../instance/tenant.ts";
 import { getOutage } from "./outage.ts";
 
-/**
- * Returns this request's lock store. Requests share stores but not streams or timers, because edge runtimes don't let
- * requests share I/O.
- */
+/** Requests share stores but not streams or timers, because edge runtimes don't let requests share I/O. */
 function getLockStore(c: ServiceContext): Store {
   return c.get("service").lockStore(inBackground(c));
 }

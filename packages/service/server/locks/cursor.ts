@@ -18,7 +18,6 @@ export function isAfterName(cursor: string): boolean {
   return cursor.startsWith(AFTER);
 }
 
-/** Returns the index where the page starts. */
 export function findStart(sorted: readonly { readonly name: string }[], cursor: string): number {
   if (/^\d{1,15}$/.test(cursor)) return Number(cursor);
   const last = readName(cursor);

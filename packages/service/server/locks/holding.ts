@@ -91,10 +91,7 @@ async function releaseLeases(
   return c.json({ outcome } satisfies ReleaseAnswer, 200);
 }
 
-/**
- * Builds the `acquired` event for a lease granted through a wake-up. The service only learns of such a grant when the
- * holder later uses the lease.
- */
+/** The service only learns of a grant made through a wake-up when the holder later uses the lease. */
 function grantedByWakeUp(name: string, { attempt }: Claim, fence: number, waitedMs: number): Recorded {
   return { type: "acquired", name, attempt, fence, waitedMs };
 }

@@ -40,17 +40,13 @@ export async function toInspectionBodies(
   });
 }
 
-/** The issuers whose users can hold this tenant's locks. */
 function listIssuers({ service, tenant }: TenantContext): CheckedIssuer[] {
   return service.options.jwt.filter((issuer) =>
     (issuer.tenants ?? [issuer.tenant]).some((one) => one === tenant),
   );
 }
 
-/**
- * Reads the caller records of waiters and holders. Without JWT issuers, it skips the holders, because the history
- * already identifies them.
- */
+/** Without JWT issuers, this skips the holders, because the history already identifies them. */
 function findCallers(context: TenantContext, locks: readonly Inspection[]): Promise<Map<string, Caller>> {
   const hasUsers = context.service.options.jwt.length > 0;
   const people = locks.flatMap(({ holders, waiters }) => [...(hasUsers ? holders : []), ...waiters]);

@@ -58,7 +58,6 @@ function narrowest(allowed: readonly string[], wanted: string): string | undefin
   return inside.length > 1 ? wanted : inside[0];
 }
 
-/** Scans until it finds about `limit` names, increasing the scan size when locks are sparse. */
 async function scanPage(context: TenantContext, prefix: string, from: string, limit: number) {
   const store = batchedLockStore(context);
   const namespace = context.service.namespaceOf(context);

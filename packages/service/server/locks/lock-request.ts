@@ -87,8 +87,8 @@ function toTarget(name: string, { kind, permits = 1, weight = 1 }: AcquireBody):
 }
 
 /**
- * Returns the attempt's terms. They must be identical in every request for the attempt, because the store finds the
- * attempt's queue entry by comparing strings.
+ * The terms must be identical in every request for the attempt, because the store finds the attempt's queue entry by
+ * comparing strings.
  */
 export function acquireFields(body: AcquireBody | AcquireAllBody): AttemptTerms {
   const { ttlMs, metadata, lockDelayMs, claimMs } = body;

@@ -11,7 +11,6 @@ interface Extended {
   readonly remainingMs: number;
 }
 
-/** Records renewals for the history, lists, and alerts. */
 export async function noteRenewals(c: ServiceContext, leases: readonly Extended[]): Promise<void> {
   const held = leases.filter(({ remainingMs }) => remainingMs > 0);
   const names = held.map(({ name }) => name);

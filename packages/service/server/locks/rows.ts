@@ -20,7 +20,6 @@ export const ORDERS: Readonly<
   ends: (a, b) => soonest(ends(a), ends(b)) || byName(a, b),
 };
 
-/** Identifies holders by attempt hash and, if known, by who acquired the lock. */
 export async function toRows(context: TenantContext, locks: readonly SeenLock[]): Promise<LockRow[]> {
   const held = locks.filter(({ holder }) => holder !== undefined).map(({ name }) => name);
   const findActor = await readActors(context, held);

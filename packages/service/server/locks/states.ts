@@ -14,7 +14,6 @@ import { isBound } from "./claim.ts";
 // Reads the holders and waiters of many locks. One command fetches all the records. Queues and users cost more, so
 // they're only reread when a lock's record changes.
 
-/** A lock's state lists up to this many holders and this many waiters. */
 const SHOWN = 20;
 /**
  * How often details are reread even if the lock's record hasn't changed. The record doesn't reflect some changes, such

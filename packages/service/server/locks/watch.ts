@@ -60,7 +60,6 @@ async function forwardWakeUps(c: ServiceContext, channel: string | undefined, st
   return subscription && channel;
 }
 
-/** Sends a client the initial lock states, followed by changes. */
 class Watcher {
   readonly #c: ServiceContext;
   readonly #names: readonly string[];
@@ -77,10 +76,7 @@ class Watcher {
     this.#stream = stream;
   }
 
-  /**
-   * Subscribes to announcements of lock changes. If history is disabled or the database rejects the subscription, only
-   * polling detects changes.
-   */
+  /** If history is disabled or the database rejects the subscription, only polling detects changes. */
   async listen(): Promise<void> {
     const { service, keys } = tenantContext(this.#c);
     if (!service.options.hasHistory) return;
@@ -105,7 +101,7 @@ class Watcher {
     }
   }
 
-  /** Sends changes until the stream ends. Resolves even after a database failure, because clients reconnect. */
+  /** Resolves even after a database failure, because clients reconnect. */
   async follow(): Promise<void> {
     const { db, onEvent, tenant } = tenantContext(this.#c);
     const { ending, end } = this.#stream;

@@ -76,7 +76,6 @@ export interface CheckedOptions extends Omit<LockServiceOptions, "jwt" | "histor
   readonly keyCacheMs: number;
 }
 
-/** Option names for error messages, with the Worker's environment variables. */
 export const OPTION_NAMES = {
   url: "redis.url (UPSTASH_REDIS_REST_URL)",
   token: "redis.token (UPSTASH_REDIS_REST_TOKEN)",
