@@ -5,8 +5,6 @@ import { type InputOptions, type OutputOptions, type Plugin, rolldown } from "ro
 const ENTRY = "\0entry";
 
 /**
- * Bundles source code from a string.
- *
  * @param from - The file that imports are resolved from.
  * @param options - `plugins` run before the plugin that supplies the source.
  */

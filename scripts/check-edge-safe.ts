@@ -40,11 +40,7 @@ interface Manifest {
   optionalDependencies?: Record<string, string>;
 }
 
-/**
- * Checks a built package's imports and dependencies.
- *
- * @param entries - The subpaths to check. Default: all.
- */
+/** @param entries - The subpaths to check. Default: all. */
 export async function packageProblems(folder: string = ROOT, entries?: readonly string[]): Promise<string[]> {
   const manifest = JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) as Manifest;
   const files = Object.entries(manifest.exports ?? {})

@@ -7,7 +7,6 @@ import { listLuaFiles, readFile, SDK } from "./lua/sources.ts";
 // `npm run check:lua` checks the Lua files with StyLua and luacheck. `--write` formats them.
 
 const MAX_COLUMNS = 110;
-/** Globals that Redis provides. */
 const GLOBALS = ["redis", "KEYS", "ARGV", "cjson"];
 
 const stylua = createRequire(new URL("../tools/", import.meta.url))("@johnnymorganz/stylua");

@@ -11,11 +11,7 @@ const { register } = await import("tsx/esm/api");
 register();
 await import("./start.ts");
 
-/**
- * Runs a TypeScript file in a child process.
- *
- * @param {string[]} args
- */
+/** @param {string[]} args */
 async function run(...args) {
   const withTsx = ["--import", import.meta.resolve("tsx"), ...args];
   const [code] = await once(spawn(execPath, withTsx, { cwd: ROOT, stdio: "inherit" }), "close");

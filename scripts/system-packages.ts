@@ -10,7 +10,6 @@ import { bringRedisServer } from "./programs/redis-server.ts";
 interface SystemPackage {
   /** The installed executable's path, or `null`. */
   path(): string | null;
-  /** Installs the package, or throws. */
   bring(): void;
   /** What's skipped without this package. */
   readonly leftOut: string;
@@ -64,14 +63,12 @@ const CHROMIUM = [
   "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
 ];
 
-/** The absolute path of an installed Chromium, or `null`. */
 export function chromiumPath(): string | null {
   return CHROMIUM.map(findProgram).find((path) => path !== null) ?? null;
 }
 
 const FIREFOX = ["firefox-esr", "firefox", "/Applications/Firefox.app/Contents/MacOS/firefox"];
 
-/** The absolute path of an installed Firefox, or `null`. */
 export function firefoxPath(): string | null {
   return FIREFOX.map(findProgram).find((path) => path !== null) ?? null;
 }

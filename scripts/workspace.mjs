@@ -19,7 +19,7 @@ const FOR_BUILD = ["--prod", "--filter=./packages/*", "--filter=./scripts", "--c
 env.PATH = [join(ROOT, "node_modules/.bin"), env.PATH].join(delimiter);
 
 /**
- * Installs dependencies with pnpm. If nothing has changed, this takes about a second.
+ * If nothing has changed, this takes about a second.
  *
  * @param {"workspace" | "build"} need
  */
@@ -48,8 +48,6 @@ export function install(need) {
 }
 
 /**
- * Runs a command in the repository root and exits if it fails.
- *
  * @param {string} program
  * @param {string[]} args
  */

@@ -1,6 +1,5 @@
 import { parseSync, Visitor } from "rolldown/utils";
 
-/** Finds a file's imports and re-exports, including dynamic imports and import types. */
 export function findImports(file: string, code: string): string[] {
   const found: string[] = [];
   const add = ({

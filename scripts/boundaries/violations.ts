@@ -27,7 +27,6 @@ export function placeOf(file: string): Place | undefined {
   return find(file) ?? find(posix.dirname(file));
 }
 
-/** Returns a message for each import that violates `MODULES`. */
 export function findViolations(file: string, code: string): string[] {
   const place = placeOf(file);
   if (!place) return [`${file}: assign the folder ${posix.dirname(file)} to a layer.`];

@@ -31,7 +31,6 @@ const OPENING: Part = { text: `local ${TABLE}={${"a=nil,".repeat(9)}}\n`, origin
 
 const keyOf = ({ module, name = "", isMember }: Reference) => `${module}${isMember ? "." : ":"}${name}`;
 
-/** Reads all modules and scripts, and returns a function that links the script at a given path. */
 export function createLinker(read: ReadFile): (script: string) => Part[] {
   const definitions = readModules(read);
   const statementsOf = (script: string) => parse(script, read(script)).statements;
@@ -47,7 +46,6 @@ export function createLinker(read: ReadFile): (script: string) => Part[] {
       fields.set(keyOf(name), { text: `${TABLE}.${shortName(fields.size)}`, definition });
     }
 
-  /** Returns a reference's Lua code and the definition it needs. */
   function resolve(reference: Reference, { path, line }: Origin) {
     const field = fields.get(keyOf(reference));
     if (field && reference.name !== undefined) return field;

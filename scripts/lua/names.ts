@@ -30,7 +30,6 @@ export function rangeOf(node: Node): [number, number] {
   return (node as Node & { range: [number, number] }).range;
 }
 
-/** The module name, if the node is a `require` call. */
 export function requiredBy(node: Node | undefined): string | undefined {
   if (node?.type !== "CallExpression" || node.base.type !== "Identifier") return undefined;
   const [argument] = node.arguments;
@@ -38,11 +37,7 @@ export function requiredBy(node: Node | undefined): string | undefined {
   return argument.raw.slice(1, -1);
 }
 
-/**
- * Returns the replacements by offset, the required modules, and the offsets of call statements.
- *
- * @param module - The module name, if the file is a module.
- */
+/** @param module - The module name, if the file is a module. */
 export function resolveNames(chunk: Chunk, module: string | undefined) {
   const replacements = new Map<number, Replacement>();
   const required = new Set<string>();

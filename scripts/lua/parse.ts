@@ -11,7 +11,6 @@ export interface Word {
   readonly beginsCall?: boolean;
 }
 
-/** A top-level statement. */
 export interface Statement {
   readonly path: string;
   readonly words: readonly Word[];

@@ -14,8 +14,8 @@ export const camelCase = (name: string) =>
 const prefixOf = (part: Part) => part.defines?.module.split(".")[0];
 
 /**
- * Returns a function that converts a script's parts to pieces. Two parts that always appear next to each other are
- * merged into one piece, because each reference to a piece adds to the bundle size.
+ * Two parts that always appear next to each other are merged into one piece, because each reference to a piece adds to
+ * the bundle size.
  */
 export function joinParts(scripts: readonly (readonly Part[])[]): (script: readonly Part[]) => Piece[] {
   const before = new Map<Part, Set<Part | undefined>>();

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
 
-// The Lua files. All paths are relative to `packages/sdk`.
+// All paths are relative to `packages/sdk`.
 
 export const SDK = new URL("../../packages/sdk/", import.meta.url);
 
@@ -18,7 +18,7 @@ export const FOLDERS: Readonly<Record<string, string>> = {
   first: "first/",
 };
 
-/** Reads a file. Tests supply their own reader to try modified scripts. */
+/** Tests supply their own reader to try modified scripts. */
 export type ReadFile = (path: string) => string;
 
 export const readFile: ReadFile = (path) => readFileSync(new URL(path, SDK), "utf8");
@@ -35,7 +35,6 @@ export function listLuaFiles(): string[] {
   return Object.values(FOLDERS).flatMap((folder) => luaFilesIn(`${folder}lua/`));
 }
 
-/** A folder's script paths, excluding modules. */
 export function listScripts(folder: string): string[] {
   return luaFilesIn(`${folder}lua/`).filter((path) => !isModule(path));
 }

@@ -4,7 +4,6 @@ import { watch } from "chokidar";
 import { writeScripts } from "./generate.ts";
 import { FOLDERS, SDK } from "./sources.ts";
 
-/** Relinks the Lua on every change until the process exits. */
 export function watchScripts(): void {
   const [scriptsOfLocks = ""] = writeScripts();
   watch(Object.values(FOLDERS), { cwd: fileURLToPath(SDK), ignoreInitial: true }).on("all", (_, path) => {

@@ -11,7 +11,6 @@ export type Deprecations = ReadonlyMap<string, string>;
 
 const known = new Map<string, Deprecations>();
 
-/** Returns a source file's deprecated exports, including re-exports. */
 export function deprecatedExports(file: string): Deprecations {
   const found = known.get(file) ?? readDeprecations(file);
   known.set(file, found);
@@ -55,9 +54,9 @@ function readDeprecations(file: string): Deprecations {
 const TYPE_NAME = /^[A-Z].*[a-z]/;
 
 /**
- * Adds `@deprecated` tags to an entry point's bundled declarations. A tag on the export makes editors show the name in
- * strikethrough. But editors only move the name to the end of their suggestions if its declaration is tagged too, so
- * each deprecated function and constant also gets its own tagged declaration.
+ * A tag on the export makes editors show the name in strikethrough. But editors only move the name to the end of their
+ * suggestions if its declaration is tagged too, so each deprecated function and constant also gets its own tagged
+ * declaration.
  */
 export function markDeprecated(declarations: string, deprecations: Deprecations): string {
   const specifiers = parseSync("entry.d.ts", declarations).program.body.flatMap((node) =>

@@ -74,12 +74,10 @@ export function fileOf(subpath: string): string {
   return subpath === "." ? "index" : subpath.slice(2);
 }
 
-/** Entry point sources, keyed by path in `dist`. */
 export function sourcesOf(subpaths: readonly string[]): Record<string, string> {
   return Object.fromEntries(subpaths.map((subpath) => [fileOf(subpath), ENTRIES[subpath] ?? ""]));
 }
 
-/** The expected `exports` in package.json, as JSON. */
 export function expectedExports(): string {
   const entries = Object.keys(ENTRIES).map((subpath) => {
     const file = `./dist/${fileOf(subpath)}`;

@@ -29,7 +29,6 @@ export function licences(ownSources: string) {
   return { plugin, text };
 }
 
-/** The root folder of the library that contains a module. */
 function packageOf(id: string): string | undefined {
   for (let folder = dirname(id); folder.includes("node_modules"); folder = dirname(folder)) {
     const manifest = join(folder, "package.json");

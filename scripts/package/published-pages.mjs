@@ -3,11 +3,7 @@
 const UNTIL_PUBLISHED = /<!-- until published -->[\s\S]*?<!-- end -->/g;
 const CODE_OR_LINK = /^(`{3,})[\s\S]*?^\1|(!?)(\[[^\]]*\])\((?!\w+:|#)([^)\s]+)\)/gm;
 
-/**
- * Replaces the instructions for installing from a clone.
- *
- * @param {string} page
- */
+/** @param {string} page */
 export function withInstallFromNpm(page) {
   return page.replace(UNTIL_PUBLISHED, "```sh\nnpm install holdfast\n```");
 }

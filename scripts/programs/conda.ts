@@ -3,7 +3,6 @@ import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { findProgram } from "../../packages/dev/testing/node/redis-process.ts";
 
-/** Finds a conda-compatible installer, if any. */
 export function findCondaInstaller(): string | undefined {
   return ["micromamba", "mamba", "conda"].find((name) => findProgram(name) !== null);
 }
@@ -31,7 +30,7 @@ export function installFromConda(server: string, home: string): string {
   return join(folder, "bin");
 }
 
-/** Whether the install finished. Conda writes a package's `conda-meta` entry after all its files. */
+/** Conda writes a package's `conda-meta` entry after all its files. */
 function isComplete(folder: string, server: string): boolean {
   try {
     return readdirSync(join(folder, "conda-meta")).some((file) => file.startsWith(server.replace("=", "-")));

@@ -53,11 +53,7 @@ function unpackPackages(names: readonly string[], folder: string): void {
   }
 }
 
-/**
- * Installs a package system-wide.
- *
- * @throws Error if not running as root on Debian, or with apt-get's output if it fails.
- */
+/** @throws Error if not running as root on Debian, or with apt-get's output if it fails. */
 export function installOnDebian(name: string): void {
   if (process.getuid?.() !== 0 || findProgram("apt-get") === null)
     throw new Error("automatic installation requires root on Debian, so nothing was installed");

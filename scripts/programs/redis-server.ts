@@ -6,7 +6,6 @@ import { unpackFromDebian } from "./debian.ts";
 
 const MODULES = fileURLToPath(new URL("../../node_modules", import.meta.url));
 
-/** Where servers are installed. */
 export function serversHome(modules: string = MODULES): string {
   return join(modules, ".servers");
 }

@@ -23,7 +23,6 @@ export interface Grant {
 
 export type Result = Awaited<ReturnType<typeof runContest>>;
 
-/** Has all clients compete for one lock, reporting each turn as it finishes. */
 export async function runContest(
   clients: readonly Client[],
   meter: Gateway["meter"],
@@ -109,7 +108,6 @@ class Witness {
   counter = 0;
   /** How often a client started while another one was working. */
   overlaps = 0;
-  /** Whether every fencing token was greater than the previous one. */
   fencesRise = true;
   #inside = 0;
   #lastFence = 0;

@@ -3,11 +3,7 @@ import { parseArgs } from "node:util";
 import type * as Serve from "../../packages/cli/serve/index.ts";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 
-/**
- * Starts the built package's `holdfast serve` server.
- *
- * @param token - Used as both the gateway token and the service's API key.
- */
+/** @param token - Used as both the gateway token and the service's API key. */
 export async function startService(port: number, gatewayUrl: string, token: string) {
   const built = new URL("../../dist/serve.js", import.meta.url);
   const { LOOPBACK_ORIGINS, SITE, startServer }: typeof Serve = await import(built.href);

@@ -15,7 +15,7 @@ const SAME_ZONE_FIX = "add global_fetch_strictly_public to the lock service's co
 const MAX_BODY_LENGTH = 16_384;
 const BODY_WAIT_MS = 1000;
 
-/** Describes an error response by its status and Cloudflare's error code, if any. Consumes the body. */
+/** Consumes the body. */
 export async function describeResponse({ status, body }: Response): Promise<string> {
   return withExplanation(`HTTP ${status}`, describeErrorPage(body ? await readStart(body) : ""));
 }

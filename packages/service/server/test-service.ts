@@ -64,7 +64,6 @@ export interface Ask {
   readonly headers?: Record<string, string>;
 }
 
-/** A mock Workers execution context. */
 export function waitingFor(works: Promise<unknown>[]): ExecutionContext {
   return { waitUntil: (work) => void works.push(work), passThroughOnException() {}, props: {} };
 }
@@ -106,7 +105,6 @@ export async function complete(app: Hono, method: string, path: string, ask?: As
   return answer;
 }
 
-/** Asserts a complete error response (RFC 9457), including the challenge if given. */
 export function expectProblem(answer: Answer, status: number, code: string, challenge?: string): void {
   const some = expect.stringMatching(/./);
   const problem = { type: `urn:holdfast:problem:${code}`, title: some, status, code, detail: some };
@@ -152,7 +150,6 @@ export function newLock(): { name: string; path: string } {
 
 export const newToken = (): string => crypto.randomUUID();
 
-/** Creates a read-only key for these prefixes and returns its authorization header. */
 export async function readerOf({ call }: LockApp, ...prefixes: string[]): Promise<{ authorization: string }> {
   const rights = { label: "reader", scopes: ["locks:read"], prefixes };
   return { authorization: `Bearer ${(await call<CreatedKey>("POST", "/v1/keys", rights)).key}` };

@@ -6,7 +6,7 @@ import { misconfigured, Problem, unprocessable } from "./problem.ts";
 
 /** Validation errors name fields but never echo values, which may be secret. */
 
-/** Parses and validates the body. A missing body is treated as `{}`. */
+/** A missing body is treated as `{}`. */
 export async function readBody<T extends z.ZodType>(request: Request, schema: T): Promise<z.output<T>> {
   const bytes = await request.arrayBuffer();
   const type = request.headers.get("content-type");
@@ -26,7 +26,7 @@ function parseJson(bytes: ArrayBuffer): unknown {
   }
 }
 
-/** Parses and validates the query string. Duplicate parameters are invalid. */
+/** Duplicate parameters are invalid. */
 export function readQuery<T extends z.ZodType>(url: string, schema: T): z.output<T> {
   const searchParams = new URL(url).searchParams;
   const rows = [...new Set(searchParams.keys())].map((key) => {

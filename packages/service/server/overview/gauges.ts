@@ -37,7 +37,7 @@ interface Gauges {
   readonly values: Values;
 }
 
-/** Returns gauges for the names the principal can see. Unreadable data is reported as incomplete. */
+/** Unreadable data is reported as incomplete. */
 export async function readGauges(context: TenantContext, principal: Principal, scan: Scan): Promise<Gauges> {
   const [ofLocks, ofJobs] = await Promise.all([
     readLocks(context, scan, "oldest").then(
