@@ -2,7 +2,6 @@ export function toHex(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
 }
 
-/** Strings are hashed as UTF-8. */
 export async function hash(
   algorithm: "SHA-1" | "SHA-256",
   data: string | Uint8Array<ArrayBuffer>,

@@ -1,6 +1,6 @@
 /**
- * Adds `await using` support to `target`. Call this as each object is created, not at module load. Some browsers lack
- * `Symbol.asyncDispose`, and a polyfill may not define it until later.
+ * Call this as each object is created, not at module load. Some browsers lack `Symbol.asyncDispose`, and a polyfill may
+ * not define it until later.
  */
 export function disposable<T extends object>(target: T, dispose: () => Promise<void>): T & AsyncDisposable {
   if (Symbol.asyncDispose && !(Symbol.asyncDispose in target))

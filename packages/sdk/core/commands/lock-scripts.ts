@@ -29,7 +29,6 @@ import { encodeQueueEntry, mutex } from "./target.ts";
 import { transactionCommands } from "./transaction-commands.ts";
 import { workScripts } from "./work.ts";
 
-/** Implements all lock commands with scripts. */
 export function lockCommands(store: Store, namespace: string, emit: Emit): StoreCommands {
   if (isCommandStore(store)) return store.lockCommands(store, namespace, emit);
   const run = scriptCaller(store, namespace, emit);

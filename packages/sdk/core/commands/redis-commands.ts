@@ -21,7 +21,6 @@ const allButFirst: IsKey = (at) => at >= 2;
 const allButLast: IsKey = (at, words) => at >= 1 && at < words.length - 1;
 const everyOther: IsKey = (at) => at % 2 === 1;
 const everyThird: IsKey = (at) => at % 3 === 1;
-/** The first argument is the number of keys. */
 const counted: IsKey = (at, words) => at >= 2 && at < 2 + Number(words[1]);
 const countedPairs: IsKey = (at, words) => at >= 2 && at < 2 + 2 * Number(words[1]) && at % 2 === 0;
 const firstAndCounted: IsKey = (at, words) => at === 1 || (at >= 3 && at < 3 + Number(words[2]));

@@ -211,7 +211,7 @@ function fence(value: Reply | undefined): number {
   return decodeInteger(value, 1);
 }
 
-/** Decodes a kind. The error omits an unknown value, because a reply could contain anything. */
+/** The error omits an unknown value, because a reply could contain anything. */
 export function decodeKind(value: Reply | undefined): LockKind | "latch" | "unused" {
   if (!["mutex", "readwrite", "semaphore", "latch", "unused"].includes(value as string))
     throw malformedReplyError();
@@ -269,7 +269,6 @@ function decodeRow<C extends Columns>(columns: C, row: readonly Reply[]): Row<C>
   ) as Row<C>;
 }
 
-/** Decodes a flat list of rows. */
 export function decodeRows<C extends Columns>(columns: C, reply: Reply | undefined): Row<C>[] {
   const items = list(reply);
   const width = Object.keys(columns).length;

@@ -5,8 +5,8 @@ import type { Reply, RunOptions, Script, Store } from "../store/store.ts";
 import { decodeInteger, decodeKind } from "./replies.ts";
 
 /**
- * Runs a script on the named locks' keys, followed by `moreKeys`. Emits retries and notices as events. Rejects if a
- * name belongs to another kind of lock or to other data.
+ * Runs a script on the named locks' keys, followed by `moreKeys`. Rejects if a name belongs to another kind of lock or
+ * to other data.
  */
 export type ScriptCaller = (
   script: Script,
@@ -39,7 +39,6 @@ export function scriptCaller(store: Store, namespace: string, emit: Emit): Scrip
   };
 }
 
-/** Wraps the options to emit retries and notices as events. */
 export function withEvents(
   options: RunOptions,
   emit: Emit,
@@ -59,7 +58,6 @@ export function withEvents(
 
 const BY_NEWER_VERSION = "was last written by a newer version of Holdfast";
 
-/** The error for a record in a newer format. `subject` starts the message. */
 export function writtenByNewerVersion(subject: string): HoldfastError {
   return new HoldfastError(
     "refused",
@@ -67,7 +65,6 @@ export function writtenByNewerVersion(subject: string): HoldfastError {
   );
 }
 
-/** Whether this error came from `checkReadable`. */
 export function isUnreadable(error: unknown): boolean {
   const { code, message = "" } = (error ?? {}) as Partial<HoldfastError>;
   return code === "kind-mismatch" || (code === "refused" && message.includes(BY_NEWER_VERSION));

@@ -16,7 +16,7 @@ export function createSlotLookup(store: Store, namespace: string): SlotOf {
     store.slotOf?.(buildKeys(namespace, name)[0] as string) ?? (shardedStores.has(store) ? name : 0);
 }
 
-/** Whether all locks are in one slot, as far as we know. If so, a single script can operate on any set of them. */
+/** Whether all locks are in one slot, as far as we know. */
 export function hasOneSlot(store: Store): boolean {
   return !store.slotOf && !shardedStores.has(store);
 }

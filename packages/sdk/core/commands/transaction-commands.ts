@@ -51,7 +51,7 @@ export type CommitResult = { readonly status: WriteOnceStatus; readonly replies?
 /** Idempotent commands for `transaction`. */
 export interface TransactionCommands extends WritingCommands {
   /**
-   * Validates and parses the commands into a batch. Sends no request.
+   * Sends no request.
    *
    * @throws HoldfastError `invalid-argument` if a single script can't run the commands under these locks.
    */
@@ -80,7 +80,7 @@ export function transactionCommands(
   run: ScriptCaller,
   scripts: WorkScripts,
 ): TransactionCommands {
-  /** Translates a cross-slot error. A cluster behind a single endpoint can't be detected until a request fails. */
+  /** A cluster behind a single endpoint can't be detected until a request fails. */
   const inOneSlot = <T>(names: readonly string[], request: Promise<T>) =>
     request.catch((error) => {
       throw detectCrossSlot(store, error) ? crossSlotError(names) : error;

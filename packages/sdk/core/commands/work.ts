@@ -35,7 +35,6 @@ export type WriteOnceStatus = (typeof WRITE_ONCE_STATUSES)[number];
 
 export const WRITE_ONCE_STATUSES = ["written", "uncertain", "lost"] as const;
 
-/** Commands that send writes with a release. */
 export type WritingCommands = { readonly reportsRetries: Store["reportsRetries"] };
 
 /**
@@ -57,7 +56,6 @@ export interface WorkScripts {
   release(work: Work, ...release: ReleaseArguments): Promise<ReleasedWith<Reply>>;
 }
 
-/** Returns functions that acquire or release a lock in this namespace with piggybacked work (see `calls/work.ts`). */
 export function workScripts(
   store: Store,
   namespace: string,

@@ -58,7 +58,7 @@ const isInteger = (word: string) =>
   /^(0|-?[1-9]\d{0,18})$/.test(word) && BigInt.asIntN(64, BigInt(word)) === BigInt(word);
 const isWithin = (word: string, limit: number) => SCORE.test(word) && Math.abs(Number(word)) <= limit;
 
-/** Description and validator for each argument kind. `text` accepts anything. */
+/** `text` accepts anything. */
 const KINDS: Readonly<Record<string, readonly [string, (word: string) => boolean]>> = {
   whole: ["a 64-bit integer. Round it, or use a smaller unit, such as cents", isInteger],
   count: ["a nonnegative integer", (word) => isInteger(word) && Number(word) >= 0],
@@ -109,8 +109,7 @@ function findConflict(options: string, rest: readonly string[]): string | undefi
 }
 
 /**
- * Validates a write command's arguments. Errors identify the command as `label` and omit the arguments, which may be
- * confidential.
+ * Errors identify the command as `label` and omit the arguments, which may be confidential.
  *
  * @throws HoldfastError `invalid-argument` if `words` doesn't match the command's syntax in the table.
  */
@@ -126,7 +125,6 @@ export function checkSyntax(label: string, words: readonly string[]): void {
     const word = words[at];
     if (word === undefined) throw invalid(`${label} is missing ${ifMissing}.`);
     if (kind === "sign") {
-      // The sign is optional.
       if (word !== "~" && word !== "=") return;
       options.push(word);
     }
