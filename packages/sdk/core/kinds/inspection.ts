@@ -84,7 +84,6 @@ export function inspection(name: string, reply: InspectReply, wallMs: number): I
   };
 }
 
-/** Maximum length of an inspection's holder and waiter lists. */
 export const SHOWN = 100;
 
 /** Options for `locks.list`. */

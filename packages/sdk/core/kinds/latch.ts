@@ -109,7 +109,6 @@ export function latch(
 
     try {
       do {
-        // The first poll gets at least `SINGLE_POLL_LIMIT_MS`, even if the wait is shorter.
         const leastMs = remaining === undefined ? SINGLE_POLL_LIMIT_MS : 0;
         const budgetMs = Math.max(Math.min(leftMs(), POLL_LIMIT_MS), leastMs);
         const sentAt = instant(clock);

@@ -88,9 +88,8 @@ export async function lockedIfPossible<T>(
 }
 
 /**
- * Runs `fn` under the lock, or returns the outage that prevented it from running. It only reports an outage after two
- * `locks.request` calls in a row fail. One failure isn't enough, because a blocked thread or a Worker's stale clock can
- * silently use up a call's time limit.
+ * Only reports an outage after two `locks.request` calls in a row fail. One failure isn't enough, because a blocked
+ * thread or a Worker's stale clock can silently use up a call's time limit.
  */
 async function requestUnlessDown<T>(
   locks: Pick<Mutexes, "request">,
@@ -162,8 +161,7 @@ async function requestUnlessDown<T>(
       return { outage: error };
     }
     if (!isDown(error)) {
-      // This isn't an outage. After a temporary failure such as a rate limit, keep trying for the rest of `waitMs`, as
-      // `request` does.
+      // After a temporary failure such as a rate limit, keep trying for the rest of `waitMs`, as `request` does.
       const rest = remaining();
       if (!isTemporary(error) || (rest.waitMs !== undefined && rest.waitMs <= 0)) throw error;
       return { result: await locks.request(name, rest, fn) };
@@ -174,9 +172,8 @@ async function requestUnlessDown<T>(
     } else if (confirmWithinMs) {
       return { outage: error };
     } else {
-      // Confirm the outage with a second call, normally with a shorter time limit. If the first call included retries,
-      // use the full limit. Its last retry only got the time that was left, which may have been too short for a
-      // response.
+      // If the first call included retries, use the full limit to confirm the outage. Its last retry only got the time
+      // that was left, which may have been too short for a response.
       confirmWithinMs = wasRetried ? answerWithinMs : Math.max(answerWithinMs / 4, MIN_LIMIT_MS);
       // Wait out the rest of `answerWithinMs`, so that fast failures don't make a brief interruption look like an
       // outage.

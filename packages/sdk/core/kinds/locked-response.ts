@@ -94,7 +94,7 @@ export async function lockedResponse(
     );
   const [input = {}] = typeof args.at(-1) === "string" ? [] : args.splice(-1);
   checkObject(input, "option");
-  // Default to an awaited release. With a background release, the reader's next request could find the lock still held.
+  // With a background release, the reader's next request could find the lock still held.
   const {
     release = "await",
     cancelOnDisconnect = false,
@@ -109,8 +109,8 @@ export async function lockedResponse(
 type Respond = (lease: Lease) => Response | Promise<Response>;
 
 /**
- * Runs `fn` under the lock and resolves with its response. The body is read inside the `request` callback, so `request`
- * takes care of renewing and releasing the lease. This also makes `waitUntil` and `close()` wait for the body.
+ * The body is read inside the `request` callback, so `request` takes care of renewing and releasing the lease. This
+ * also makes `waitUntil` and `close()` wait for the body.
  */
 function respondUnder(
   request: (work: (lease: Lease) => Promise<void>) => Promise<unknown>,

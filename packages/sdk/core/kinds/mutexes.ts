@@ -112,7 +112,6 @@ export function createMutexesFor(apiName: string, options: LocksOptions): Mutexe
   return mutexes(createContext(connection, options));
 }
 
-/** The mutex methods that jobs and `once` need. */
 export type TaskMutexes = Pick<Mutexes, "acquire" | "tryAcquire" | "close">;
 
 /**

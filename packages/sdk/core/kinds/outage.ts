@@ -4,14 +4,13 @@ import { type HoldfastError, hasCode, OutageError } from "../errors.ts";
 const LOCAL_PROBLEM =
   /ENOTFOUND|EAI_AGAIN|getaddrinfo|dns (error|lookup)|certificate|_(CERT|SSL|TLS)_|bad port|FailedToOpenSocket|E[MN]FILE/i;
 
-/** Whether the database rejected the request because it's full or out of quota. */
 export function isExhausted(error: unknown): error is HoldfastError {
   return hasCode(error, "refused") && (error.reason === "quota" || error.reason === "out-of-memory");
 }
 
 /**
- * Whether the database seems down. A problem on the caller's side, such as a DNS error, doesn't count, because other
- * clients may still reach the database and hold the lock.
+ * A problem on the caller's side, such as a DNS error, doesn't count, because other clients may still reach the
+ * database and hold the lock.
  */
 export function isDown(error: unknown): error is HoldfastError {
   return error instanceof OutageError && !isLocalProblem(error.cause);

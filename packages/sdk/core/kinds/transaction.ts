@@ -53,7 +53,7 @@ const DOUBTS: UnknownOutcomeText = {
   stopped: "the database stopped the script after it started writing, and Redis doesn't roll back.",
 };
 
-/** Implements `locks.transaction`. Reads are sent with the acquire, and writes with the release. */
+/** Reads are sent with the acquire, and writes with the release. */
 export async function transaction<Replies>(
   context: LocksContext,
   locks: string | readonly string[],

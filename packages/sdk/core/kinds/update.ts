@@ -48,7 +48,7 @@ export interface UpdateOptions extends Omit<RequestOptions, "attemptId" | "withi
 
 type ValueTtls = { readonly [Name in "valueTtlMs" | "initialValueTtlMs"]: number | undefined };
 
-/** Implements `locks.update`. The read is sent with the acquire, and the write with the release. */
+/** The read is sent with the acquire, and the write with the release. */
 export async function update(
   context: ClientContext,
   key: string,

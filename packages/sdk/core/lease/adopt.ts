@@ -16,7 +16,7 @@ export interface AdoptOptions {
   readonly renew?: Renewal;
 }
 
-/** Restores a lease from JSON. The holder must not rely on it until the store confirms it. */
+/** The holder must not rely on the lease until the store confirms it. */
 export function adopt(manager: LeaseManager, value: unknown, options: AdoptOptions = {}): Lease {
   const { renew = false } = checkKnown(options, ["renew"], "adopt option");
   const info = parseLeaseJSON(value);

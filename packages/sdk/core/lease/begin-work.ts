@@ -39,7 +39,6 @@ export function beginWork<T>(lease: Lease, work: () => T | Promise<T>): T | Prom
   }
 }
 
-/** Like `beginWork`, for work that also stores its result. */
 export async function beginStoredWork<T>(lease: Lease, work: () => Promise<T>): Promise<T> {
   if (!isHeldLease(lease)) return work();
   lease.leaseState.storesResult = true;

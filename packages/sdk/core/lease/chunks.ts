@@ -6,14 +6,13 @@ const MAX_BYTES = 200_000;
 const ROW_BYTES = 200;
 
 /**
- * The most bytes that one row adds to a request. The name appears in each of the lock's keys and in the cancellation
- * key, and takes up to 3 bytes per UTF-16 code unit.
+ * The name appears in each of the lock's keys and in the cancellation key, and takes up to 3 bytes per UTF-16 code
+ * unit.
  */
 function countBytes({ name }: { readonly name: string }): number {
   return 3 * name.length * (KEYS_PER_NAME + 1) + ROW_BYTES;
 }
 
-/** Splits rows into size-limited chunks, preserving order. */
 export function splitIntoChunks<Row extends { readonly name: string }>(rows: readonly Row[]): Row[][] {
   const chunks: Row[][] = [];
   let bytes = MAX_BYTES;

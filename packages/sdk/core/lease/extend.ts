@@ -8,7 +8,7 @@ import { splitIntoChunks } from "./chunks.ts";
 import { fetchMode, type SendConvert } from "./convert.ts";
 import type { LeaseState } from "./lease-state.ts";
 
-/** Commands used by leases. Mutex-only clients don't have `convert`. */
+/** Mutex-only clients don't have `convert`. */
 export type ManagerCommands = StoreLeaseCommands & {
   readonly convert?: SendConvert;
   /** Called when renewal starts, for transports that can keep renewing while this thread is blocked. */
@@ -71,10 +71,7 @@ export function applyExtension(emit: Emit, lease: LeaseState, reply: TimedExtend
     emit?.({ type: "extended", name, fence, remainingMs: Math.floor(lease.leftMs()), durationMs });
 }
 
-/**
- * Fetches each lease's mode from the store. Returns an error for each lease whose mode is still unknown. Holders must
- * not rely on those leases yet.
- */
+/** Returns an error for each lease whose mode is still unknown. Holders must not rely on those leases yet. */
 async function fetchModes(
   { commands }: ExtendContext,
   extensions: readonly Extension[],
@@ -88,7 +85,7 @@ async function fetchModes(
   return failures;
 }
 
-/** Extends the lease on each row's lock and returns one result per row. Never rejects. */
+/** Returns one result per row. Never rejects. */
 export async function extendNames(
   { clock, commands }: ExtendContext,
   rows: readonly (Claim & { name: string; ttlMs: number })[],
@@ -112,10 +109,7 @@ export async function extendNames(
   return (await Promise.all(splitIntoChunks(rows).map(sendChunk))).flat();
 }
 
-/**
- * Combines per-lock results into one for the lease, which is lost if any of its locks is. To be safe, time is measured
- * from the earliest request.
- */
+/** The lease is lost if any of its locks is. To be safe, time is measured from the earliest request. */
 export function combineReplies(replies: readonly ExtendReply[]): ExtendReply {
   const { sentAt } = replies.reduce((earliest, next) =>
     next.sentAt.now < earliest.sentAt.now ? next : earliest,

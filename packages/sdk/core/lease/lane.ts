@@ -6,7 +6,6 @@ import { backOffMs } from "../store/retry.ts";
 /** A background request that renews a lease or cleans up after a failed call. */
 export interface Task {
   readonly names: readonly string[];
-  /** Runs work in the task's context. */
   readonly inContext: InContext;
   /** Milliseconds until the task expires. */
   leftMs(): number;
@@ -102,7 +101,6 @@ export class Lane {
     if (this.#entries.delete(task)) this.#schedule();
   }
 
-  /** Ends the current backoff. */
   resume(): void {
     if (this.#failures === 0) return;
     this.#failures = 0;
@@ -153,7 +151,6 @@ export class Lane {
     return this.#requests.size < (isUrgent ? MAX_REQUESTS : this.#window);
   }
 
-  /** The next time a request becomes overdue or a pending task can be sent. */
   #nextRunAt(resumesAt: number, resendAfterMs: number): number {
     let at = Number.POSITIVE_INFINITY;
     for (const { sentAt } of this.#requests) at = Math.min(at, sentAt + resendAfterMs);
@@ -163,7 +160,6 @@ export class Lane {
     return at;
   }
 
-  /** Picks the most urgent task, plus others that fit in the same request. */
   #nextBatch(now: number): Entry[] {
     const ready = [...this.#entries.values()]
       .filter(({ isSent, retryAt }) => !isSent && retryAt <= now)
@@ -251,7 +247,7 @@ function isOutage(error: unknown): boolean {
   return hasCode(error, "unavailable");
 }
 
-/** Returns the backoff delay. It's capped at `resendAfterMs`, because a task can't wait longer between requests. */
+/** The delay is capped at `resendAfterMs`, because a task can't wait longer between requests. */
 function retryDelayMs(failures: number, resendAfterMs: number): number {
   return failures === 0 ? 0 : Math.min(backOffMs(failures + 1), resendAfterMs);
 }

@@ -16,7 +16,6 @@ export interface LeaseInfo {
   readonly acquiredAt: number;
 }
 
-/** Whether the lease satisfies the target. */
 export function covers(
   info: LeaseInfo,
   { name, kind, weight }: Pick<Target, "name" | "kind" | "weight">,

@@ -13,7 +13,6 @@ import type { LeaseMode } from "../values.ts";
 import type { LeaseInfo } from "./lease-info.ts";
 import { LeaseTimer } from "./lease-timer.ts";
 
-/** Whether a lease came from the store or from another process's JSON. */
 export type LeaseOrigin = "granted" | "adopted";
 
 const CLOSED = "its client was closed";
@@ -27,7 +26,6 @@ export function isAbortedByClose(signal: AbortSignal | undefined): boolean {
   return closeReasons.has(signal?.reason);
 }
 
-/** If `signal` aborted because `close()` aborted a lease's signal, returns that lease. */
 export function closedLeaseOf(signal: AbortSignal): LeaseState | undefined {
   return closeReasons.get(signal.reason);
 }
@@ -122,10 +120,7 @@ export class LeaseState {
     return kind === "readwrite" || (kind === "mutex" && this.#origin === "adopted");
   }
 
-  /**
-   * Whether to fetch the mode from the store. True if the mode is unknown, or if this is a write lease that another
-   * process also has and may have downgraded.
-   */
+  /** True if the mode is unknown, or if this is a write lease that another process also has and may have downgraded. */
   get needsModeCheck(): boolean {
     if (!this.isModeKnown) return true;
     const isInOtherProcess = this.isHandedOver || this.#origin === "adopted";
@@ -137,7 +132,6 @@ export class LeaseState {
     return this.#end !== undefined;
   }
 
-  /** Why the lease ended, unless it was released. */
   get loss(): LossReason | undefined {
     this.expireIfDue();
     return this.#end === "released" ? undefined : this.#end;
@@ -165,7 +159,6 @@ export class LeaseState {
     return msUntil(this.#clock, this.#deadline);
   }
 
-  /** Timeout for requests about this lease, based on its remaining time. */
   budgetMs(): number {
     return this.#isConfirmed ? Math.max(this.leftMs(), 0) : this.#terms.ttlMs;
   }
@@ -174,7 +167,6 @@ export class LeaseState {
     return elapsedMs(this.#clock, this.#since);
   }
 
-  /** Shortens an extension that would outlast `maxHoldMs`. */
   allowedTtlMs(ttlMs: number): number {
     if (!this.maxHold) return ttlMs;
     return Math.max(Math.min(ttlMs, Math.floor(msUntil(this.#clock, this.maxHold.deadline))), 1);
@@ -217,10 +209,7 @@ export class LeaseState {
     this.#terms = { ...this.#terms, mode, weight, fences: [fence] };
   }
 
-  /**
-   * Marks the lease as lost if its deadline has passed. Called before each access, since timers fire late after a
-   * process was frozen.
-   */
+  /** Called before each access, since timers fire late after a process was frozen. */
   expireIfDue(): void {
     if (this.#end || this.leftMs() > 0) return;
     this.lose(this.maxHold?.isReached ? "max-hold" : "expired");
@@ -264,18 +253,15 @@ export class LeaseState {
     this.#notifyEnd();
   }
 
-  /** Calls `listener` once when the lease is released or lost, or immediately if it has already ended. */
   onEnd(listener: () => void): void {
     if (this.#end) listener();
     else this.#endListeners.push(listener);
   }
 
-  /** Calls `listener` once, when the holder is asked to stop or the lease ends. */
   onStop(listener: () => void): void {
     this.#stopListeners.push(listener);
   }
 
-  /** Keeps a Node process alive until the lease ends, or the returned function is called. */
   keepAlive(): () => void {
     return this.#timer.keepAlive();
   }
