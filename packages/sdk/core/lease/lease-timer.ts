@@ -14,8 +14,8 @@ interface TimerOwner {
 }
 
 /**
- * A lease's expiration or renewal timer. A timer runs in the async context where it was set, so each lease has its own
- * timers, which run in the context of the call that acquired it.
+ * A timer runs in the async context where it was set, so each lease has its own timers, which run in the context of the
+ * call that acquired it.
  */
 export class LeaseTimer {
   readonly #clock: Clock;
@@ -30,7 +30,6 @@ export class LeaseTimer {
     this.#owner = owner;
   }
 
-  /** Sets the timer, unless it's already due to fire soon enough. */
   set(): void {
     const ms = Math.max(Math.min(this.#owner.dueInMs(), MAX_DELAY_MS), 0);
     const firesAt = this.#clock.now() + ms;

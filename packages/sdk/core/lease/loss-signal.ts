@@ -9,7 +9,6 @@ import type { LeaseState } from "./lease-state.ts";
  */
 const REACTION_MS = 50;
 
-/** Provides a lease's signal and tracks whether the holder noticed a loss. */
 export class LossSignal {
   readonly #clock: Clock;
   readonly #lease: LeaseState;

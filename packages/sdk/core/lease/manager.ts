@@ -9,7 +9,6 @@ import { type LeaseOrigin, LeaseState } from "./lease-state.ts";
 import { Renewer } from "./renewer.ts";
 import { createScheduler } from "./scheduler.ts";
 
-/** State shared by a client's leases. */
 export class LeaseManager {
   readonly clock: Clock;
   readonly emit: Emit;
@@ -17,11 +16,9 @@ export class LeaseManager {
   readonly background: Background;
   readonly renewer: Renewer;
   readonly cleanUp: CleanUp;
-  /** Active leases. */
   readonly leases: Set<LeaseState> = new Set();
   /** Number of pending releases, including background ones. */
   openReleases = 0;
-  /** Called when a lease is serialized to JSON. */
   onHandOver: ((info: LeaseInfo) => void) | undefined;
 
   /** @param shared - The context for work involving multiple leases. */
@@ -49,7 +46,7 @@ export class LeaseManager {
     return lease;
   }
 
-  /** Leases the client can release, excluding any that another process may have adopted. */
+  /** Excludes any leases that another process may have adopted. */
   ownLeases(): LeaseState[] {
     return [...this.leases].filter(({ isHandedOver }) => !isHandedOver);
   }

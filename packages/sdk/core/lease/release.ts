@@ -6,7 +6,7 @@ import type { ReleaseOutcome } from "../values.ts";
 import type { LeaseState } from "./lease-state.ts";
 import type { LeaseManager } from "./manager.ts";
 
-/** Sends a release request. Resolves to whether the lease was still held. */
+/** Resolves to whether the lease was still held. */
 export type SendRelease = (options: RunOptions) => Promise<boolean>;
 
 /**
@@ -15,11 +15,7 @@ export type SendRelease = (options: RunOptions) => Promise<boolean>;
  */
 const MIN_WORK_MS = 5000;
 
-/**
- * Ends a lease locally, then releases it on the server.
- *
- * @throws the store's error. If the error may be transient, the release is retried in the background.
- */
+/** @throws the store's error. If the error may be transient, the release is retried in the background. */
 export async function release(manager: LeaseManager, lease: LeaseState): Promise<ReleaseOutcome> {
   // When `close()` aborts the lease's signal, the `once` calls and jobs that use the signal add themselves to
   // `followers`. An earlier abort listener may call `release` before they do, so wait one microtask before checking
@@ -71,7 +67,7 @@ export async function releaseWith(
   }
 }
 
-/** Releases a lease in the background. Resolves once it's released or expired. */
+/** Resolves once the lease is released or expired. */
 export async function releaseLater(manager: LeaseManager, lease: LeaseState): Promise<void> {
   const { claim, names, ttlMs } = lease.terms;
   const orphans = names.map((name) => ({ name, claim }));

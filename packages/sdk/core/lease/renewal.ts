@@ -8,7 +8,6 @@ const RENEW_AT = 2 / 3;
 
 interface RenewalListener {
   onDue(): void;
-  /** The lease has been held for `maxHoldMs`. */
   onLimit(): void;
 }
 
@@ -55,7 +54,6 @@ export class Renewal {
     this.#isRequested = true;
   }
 
-  /** Call after the store extends the lease to `ttlMs`. */
   renewed(ttlMs: number): void {
     this.#isRequested = false;
     if (ttlMs < this.lease.terms.ttlMs) this.#maxHold.isReached = true;

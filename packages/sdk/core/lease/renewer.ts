@@ -30,7 +30,6 @@ interface RenewalTask extends Task {
   readonly letExit: () => void;
 }
 
-/** Renews a client's leases in batches. */
 export class Renewer {
   readonly #context: ExtendContext & { readonly background: Background };
   readonly #scheduler: Scheduler;
@@ -41,7 +40,6 @@ export class Renewer {
     this.#scheduler = scheduler;
   }
 
-  /** Renews the lease until it ends. After `maxHoldMs`, marks it lost and calls `onLimit` to release it. */
   start(lease: LeaseState, maxHoldMs: number, onLimit: () => void): void {
     const { clock, background } = this.#context;
     const renewal = new Renewal(clock, lease, maxHoldMs, {
@@ -86,7 +84,6 @@ export class Renewer {
     task.letExit();
   }
 
-  /** Schedules this renewal with all others that are due, plus those due soon if the batch has room. */
   #requestDue(first: RenewalTask): void {
     let names = 0;
     for (const task of [first, ...this.#tasks]) {
@@ -130,8 +127,8 @@ export class Renewer {
 
   #apply(renewal: Renewal, reply: TimedExtendReply, ttlMs: number): void {
     applyExtension(this.#context.emit, renewal.lease, reply);
-    // Schedule the next renewal only if this one succeeded. A lease that the store no longer has normally ends locally,
-    // but it stays open while a release is in flight. Renewing such a lease again would be pointless.
+    // A lease that the store no longer has normally ends locally, but it stays open while a release is in flight.
+    // Renewing such a lease again would be pointless.
     if (reply.remainingMs > 0) renewal.renewed(ttlMs);
   }
 }

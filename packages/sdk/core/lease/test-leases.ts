@@ -12,20 +12,15 @@ import { LeaseManager } from "./manager.ts";
 /** A client's leases with mocked commands, for use with Vitest's fake timers. */
 export interface LeaseFixture {
   readonly manager: LeaseManager;
-  /** By default, grants each lease the requested TTL. */
   readonly extend: Mock<LeaseCommands["extend"]>;
-  /** By default, reports each lease as held. */
   readonly release: Mock<LeaseCommands["release"]>;
   readonly events: LockEvent[];
-  /** The promises passed to `waitUntil`. */
   readonly work: Promise<unknown>[];
-  /** Creates a newly acquired lease lasting `ttlMs`. */
   hold(ttlMs: number, info?: Partial<LeaseInfo> & { maxHoldMs?: number }): HeldLease;
 }
 
 export const neverSettles = (): Promise<never> => new Promise(() => {});
 
-/** Simulates a store request that times out. */
 export async function timesOut(_: unknown, ...rest: unknown[]): Promise<never> {
   const { budgetMs = 0 } = rest.at(-1) as RunOptions;
   await new Promise((resolve) => setTimeout(resolve, budgetMs));

@@ -24,7 +24,6 @@ local NOT_HELD, UNREADABLE = 0, -1
 -- until then (lib/lifetimes.lua). Reject minimum tokens more than a day ahead.
 local MAX_AHEAD_MICROS = 86400000000
 
--- The fast path handles a single lease with no minimum token.
 local mutex = #ARGV == 3 and FastPath.find_own({ attempt = ARGV[1], owner = ARGV[2] })
 if mutex and not FastPath.has_expired(mutex) then return { FastPath.extend(mutex, tonumber(ARGV[3])) } end
 
@@ -36,8 +35,8 @@ end
 
 local function extend(lock, lease)
   local holder = Holders.find_own(lock, lease.attempt, lease.owner)
-  -- Check the expiration too. A script removes only a limited number of expired leases (lib/limits.lua), so
-  -- this holder may have expired without being removed.
+  -- A script removes only a limited number of expired leases (lib/limits.lua), so this holder may have
+  -- expired without being removed.
   if not holder or holder.expires_at <= Clock.now() then return NOT_HELD end
   if lease.min_fence > Clock.micros() + MAX_AHEAD_MICROS then return NOT_HELD end
   Holders.extend(lock, holder, lease.ttl_ms)

@@ -27,8 +27,8 @@ local function find_wanted(holders)
   return nil
 end
 
--- Finds the holder to revoke. Holders can't be looked up by hash or fencing token, so this may scan all of
--- them. The scan needs no limit, because it's read-only and safe to interrupt.
+-- Holders can't be looked up by hash or fencing token, so this may scan all of them. The scan needs no
+-- limit, because it's read-only and safe to interrupt.
 local function search(lock)
   local found = find_wanted(lock.record.holders)
   local offset, has_more = 0, true
@@ -41,7 +41,6 @@ local function search(lock)
   return found
 end
 
--- Returns whether any lease was revoked.
 local function break_leases(lock)
   if wanted then
     local holder = search(lock)

@@ -45,8 +45,7 @@ local function list_holders(lock)
   return rows
 end
 
--- Whether the waiter has timed out or its channel has no subscriber. `search.has_subscriber` caches the ping
--- result for each channel.
+-- `search.has_subscriber` caches the ping result for each channel.
 local function seems_gone(search, waiter)
   local age_ms = Clock.now() - Clock.to_ms(waiter.ticket)
   if waiter.max_queue_ms > 0 and age_ms > waiter.max_queue_ms then return true end

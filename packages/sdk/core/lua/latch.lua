@@ -26,7 +26,6 @@ local attempt_field = '+' .. attempt
 local NOT_A_LATCH = { 'kind', '', 0 }
 local NEW_LATCH = { is_new = true, count = count, left = count, ttl_ms = 0 }
 
--- Like read_latch, for a key that isn't a hash.
 local function read_other_type()
   local text = redis.pcall('GET', key)
   if type(text) ~= 'string' then return nil, NOT_A_LATCH end
@@ -38,7 +37,6 @@ local function read_other_type()
   return NEW_LATCH
 end
 
--- Returns the latch, or nil and a rejection reply.
 local function read_latch()
   local values = redis.pcall('HMGET', key, 'count', 'left', 'keep', attempt_field)
   if type(values) ~= 'table' or values.err then return read_other_type() end
@@ -48,8 +46,8 @@ local function read_latch()
     if first_reply then latch.first_reply = tonumber(first_reply) end
     return latch
   end
-  -- The key has no latch fields. Treat it as a new latch if it doesn't exist, or if an interrupted script
-  -- created it with just a placeholder. Any other hash isn't a latch.
+  -- Treat the key as a new latch if it doesn't exist, or if an interrupted script created it with just a
+  -- placeholder. Any other hash isn't a latch.
   if redis.call('EXISTS', key) == 1 and not NewKey.has_placeholder(key) then return nil, NOT_A_LATCH end
   return NEW_LATCH
 end
@@ -84,7 +82,6 @@ if attempt == '' then
   return latch.left
 end
 local left = count_down(latch)
--- Notify waiters that the latch is open. A retry publishes too, in case the first execution was interrupted
--- before this point.
+-- A retry publishes too, in case the first execution was interrupted before this point.
 if left == 0 then redis.pcall('PUBLISH', channel, 'ask') end
 return left

@@ -10,7 +10,6 @@ local Waiter = require('locks.waiter')
 
 local AcquireAll = {}
 
--- Returns a rejection reply if this lock blocks the request, or nil.
 local function find_obstacle(lock, waiter)
   local record = lock.record
   if Attempts.has_ended(lock, waiter.attempt) then return { 'ended' } end
@@ -19,7 +18,6 @@ local function find_obstacle(lock, waiter)
   return { 'held', lock.keys.index, Holders.free_in(lock), Holders.last_granted_ago(record), Clock.now() }
 end
 
--- Acquires and commits the first `count` locks in KEYS, and returns the reply.
 function AcquireAll.run(count, entry)
   local waiter = Waiter.decode(entry)
   Limits.divide(count)

@@ -9,8 +9,8 @@ local Notifications = require('locks.notifications')
 
 local AcquireWith = {}
 
--- Tries to acquire the lock on the fast path. On success, calls `on_grant` with the fencing token and
--- returns the reply. Returns nil if the fast path doesn't apply.
+-- On success, calls `on_grant` with the fencing token and returns the reply. Returns nil if the fast path
+-- doesn't apply.
 function AcquireWith.fast(on_grant)
   local granted = FastPath.acquire(unpack(ARGV, 1, 5))
   return granted and { granted, on_grant(granted[2]) }

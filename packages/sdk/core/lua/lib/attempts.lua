@@ -23,7 +23,7 @@ local function has_cancellations(record)
   return record.cancelled_until > Clock.now()
 end
 
--- Marks the record as having an active cancellation. Returns the cancellation's TTL.
+-- Returns the cancellation's TTL.
 local function record_cancellation(record)
   -- If all earlier cancellations have expired, so has the legacy clients' cancellation set.
   if not has_cancellations(record) then record.has_cancelled_set = false end
@@ -57,8 +57,8 @@ local function had_lease(record, attempt)
   return Recent.has(record.released, attempt) or Recent.has(record.broken, attempt)
 end
 
--- Whether the attempt had a lease or was canceled. Only call this for the attempt that sent the current
--- request, because only that attempt's cancellation key is in KEYS.
+-- Only call this for the attempt that sent the current request, because only that attempt's cancellation key
+-- is in KEYS.
 function Attempts.has_ended(lock, attempt)
   return had_lease(lock.record, attempt) or Attempts.is_cancelled(lock, attempt)
 end

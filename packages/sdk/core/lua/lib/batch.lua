@@ -22,7 +22,6 @@ local function keep_sign(reply)
   return reply
 end
 
--- Decodes the commands starting at these positions in KEYS and ARGV, each as a list of words.
 function Batch.decode(key_at, shape_at)
   local commands = {}
   while shape_at <= #ARGV do
@@ -38,7 +37,7 @@ function Batch.decode(key_at, shape_at)
   return commands
 end
 
--- Runs commands until one fails. Returns {"done", replies} | {"failed", command number, error}.
+-- Returns {"done", replies} | {"failed", command number, error}.
 function Batch.run(commands)
   local replies = {}
   for i, words in ipairs(commands) do
