@@ -14,7 +14,6 @@ export interface Timeline {
   readonly events: number;
   /** Schedules `happen` for `atMs`, or for now if that's in the past. Ties fire in scheduling order. */
   at(atMs: number, happen: () => void): Planned;
-  /** The number of scheduled events. */
   readonly pending: number;
   /** Fires the next event unless it's scheduled after `untilMs`. Returns whether one fired. */
   next(untilMs?: number): boolean;
@@ -31,7 +30,6 @@ interface Event {
 export function createTimeline(): Timeline {
   const planned = new TinyQueue<Event>([], (a, b) => a.atMs - b.atMs || a.order - b.order);
   let [nowMs, events, order, pending] = [0, 0, 0, 0];
-  /** Removes and returns the event's callback. */
   const take = (event: Event) => {
     const { happen } = event;
     event.happen = undefined;

@@ -119,7 +119,7 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
       watchers.set(attempt, listener);
       return () => watchers.delete(attempt);
     },
-    /** Records a grant delivered by a wake-up. Returns false if no open attempt has this nonce. */
+    /** Returns false if no open attempt has this nonce. */
     grantedByWakeUp(nonce: string, fence: number): boolean {
       for (const [key, entry] of entries) {
         if (entry.asked?.terms.nonce !== nonce) continue;
@@ -160,7 +160,7 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
         released.add(entryKey("", claim));
         remove(entryKey(name, claim));
       }
-      // Evict the oldest entries. Those attempts have certainly noticed their release by now.
+      // The oldest attempts have certainly noticed their release by now.
       for (const key of released) if (released.size > MAX_RELEASED) released.delete(key);
       return open;
     },

@@ -134,8 +134,7 @@ export function httpCommands(
       { owner, remainingMs }: { readonly owner: string; readonly remainingMs: number },
       fence: number,
     ): void {
-      // A different owner means that another process acquired the lease with the same attempt ID. Track the lease under
-      // that owner instead of ours.
+      // A different owner means that another process acquired the lease with the same attempt ID.
       if (owner !== claim.owner) attempts.ended(name, claim);
       attempts.granted(name, { ...claim, owner }, fence, remainingMs);
     }

@@ -15,7 +15,6 @@ export type WatchedWorker = (page: {
   readonly isLeft: boolean;
 }) => readonly Open[];
 
-/** Client internals used elsewhere in this package. Not public API. */
 export interface ClientInternals {
   readonly transport: Transport;
   readonly subscribe: Subscribe;
@@ -28,7 +27,7 @@ export interface ClientInternals {
   send(open: readonly Open[]): Promise<void>;
   /** Prefetches the token, because there's no time when the page unloads. */
   prepare(): void;
-  /** Fetches a new token. Resolves to true on success. */
+  /** Resolves to true on success. */
   replaceToken(): Promise<boolean>;
   /** Returns an unsubscribe function. */
   watchAttempt(attempt: string, listener: AttemptListener): () => void;

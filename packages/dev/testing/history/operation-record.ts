@@ -61,7 +61,6 @@ export function createRecord(invoked: Noted<Invoked>): OperationRecord {
   return { ...request, invoked, exclusive, extending: [], conversions: [], observed: [] };
 }
 
-/** The fencing token the client received when it acquired the lock. */
 export function findFence(record: OperationRecord, name: string): number | undefined {
   return fenceIn(record, name, record.granted);
 }
@@ -70,7 +69,6 @@ function fenceIn({ names }: OperationRecord, name: string, told?: Granted | Conv
   return told?.fences[names.length === 1 ? 0 : names.indexOf(name)];
 }
 
-/** A fencing token that a client received. */
 export interface Token extends Noted {
   readonly op: Operation;
   readonly fence: number;
@@ -79,7 +77,6 @@ export interface Token extends Noted {
   readonly weight: number;
 }
 
-/** All the client's fencing tokens for a lock, from the grant and from conversions. */
 export function listFences(record: OperationRecord, name: string): Token[] {
   const grant = { asked: record.invoked, converted: record.granted, weight: record.weight };
   // A conversion that got no response may still have run. A later conversion to the same weight then receives the token

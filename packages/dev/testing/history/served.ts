@@ -13,20 +13,17 @@ export interface Serve {
    */
   readonly continues: Serve | undefined;
   readonly from: number;
-  /** The initial expiration time. */
   readonly firstUntil: number;
   /** When it expired or was removed. */
   to: number;
   /** When the lease was removed, if before it expired. */
   takenAt: number | undefined;
-  /** Whether the operation was previously queued. */
   readonly fromQueue: boolean;
   /** The first and last states that contain this lease. */
   readonly begunIn: ServerState;
   seenIn: ServerState;
 }
 
-/** The server's grants of one lock. */
 export interface Served {
   /** Ordered by start time. */
   readonly all: readonly Serve[];
@@ -129,7 +126,6 @@ export function freeFrom({ at, holders, capacity, closedUntil = at }: ServerStat
   return Math.max(at, closedUntil, inTheWay?.until ?? at);
 }
 
-/** The difference between two successive states of a queue. */
 export interface QueueChange {
   /** Waiters that left the queue or moved further back in it. Those that moved back also appear in `come`. */
   readonly left: readonly ServerWaiter[];
@@ -148,7 +144,7 @@ export function sameWaiter(a: ServerWaiter | undefined, b: ServerWaiter | undefi
 
 const NONE: readonly ServerWaiter[] = [];
 
-/** Walks both queues in parallel. Takes linear time if few waiters changed. */
+/** Takes linear time if few waiters changed. */
 export function compareQueues(before: readonly ServerWaiter[], now: readonly ServerWaiter[]): QueueChange {
   let i = 0;
   while (i < before.length && sameWaiter(before[i], now[i])) i++;

@@ -17,10 +17,7 @@ async function redisAnswers(port: number, pid: number): Promise<boolean> {
 
 const SILENCE_MS = 1_000;
 
-/**
- * Sends inline commands to a local server, followed by QUIT. Returns all the text received once the connection closes
- * or times out.
- */
+/** Returns all the text received once the connection closes or times out. */
 export function exchange(port: number, commands: string): Promise<string> {
   return new Promise((resolve) => {
     let replies = "";
@@ -54,7 +51,6 @@ export class RedisStartError extends Error {
   override name = "RedisStartError";
 }
 
-/** Starts `redis-server` and waits until it responds. */
 export async function spawnRedis(options: RedisProcessOptions): Promise<ChildProcess> {
   const log = join(options.folder, "redis-server.log");
   const output = openSync(log, "w");
@@ -85,10 +81,8 @@ export async function spawnRedis(options: RedisProcessOptions): Promise<ChildPro
   });
 }
 
-/** Sends a signal and waits for the process to exit. */
 export async function endProcess(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
   if (hasEnded(child) || child.pid === undefined) return;
-  // Keep this process running while it waits.
   child.ref();
   const gone = once(child, "exit");
   child.kill(signal);
@@ -130,7 +124,6 @@ export function redisServerPath(
   return path;
 }
 
-/** The absolute path of an installed program, or `null`. */
 export function findProgram(program: string): string | null {
   const folders = program.includes(sep) ? ["."] : (process.env.PATH ?? "").split(delimiter);
   for (const folder of folders) {
@@ -165,7 +158,6 @@ while read -r line; do pid=$line; done
 if [ -n "$pid" ]; then kill -KILL "$pid" 2>/dev/null; fi
 rm -rf -- "$1"`;
 
-/** Starts a shell that waits for this process to exit. */
 export function startReaper(folder: string): Reaper {
   const shell = spawn("/bin/sh", ["-c", SCRIPT, "reaper", folder], {
     stdio: ["pipe", "ignore", "ignore"],

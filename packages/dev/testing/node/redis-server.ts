@@ -114,8 +114,8 @@ export async function startRedisServer(options: RedisServerOptions = {}): Promis
 }
 
 /**
- * Starts the server on `wanted` or on a free port. Another process may take the free port before the server listens, so
- * this retries with a new one. It never retries `wanted`.
+ * Another process may take a free port before the server listens, so this retries with a new one. It never retries
+ * `wanted`.
  */
 async function startOnPort(
   wanted: number | undefined,
@@ -132,7 +132,6 @@ async function startOnPort(
   }
 }
 
-/** Starts servers concurrently. If one fails, stops the rest. */
 export async function startAll(options: readonly RedisServerOptions[]): Promise<RedisServer[]> {
   const started = await Promise.allSettled(options.map(startRedisServer));
   const failed = started.find((outcome) => outcome.status === "rejected");

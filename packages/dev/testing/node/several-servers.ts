@@ -71,7 +71,6 @@ async function together(servers: readonly RedisServer[], ready: Promise<void>) {
   return { stop, [Symbol.asyncDispose]: stop };
 }
 
-/** Assigns the slots, and introduces all nodes to the first one, which tells the others about them. */
 async function join(servers: readonly RedisServer[], busPorts: readonly number[]): Promise<void> {
   const [first, ...others] = servers as [RedisServer];
   for (const [i, server] of servers.entries()) {

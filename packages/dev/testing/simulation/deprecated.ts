@@ -34,10 +34,7 @@ interface Server {
 const TRANSACTION = /\/multi-exec\/?(?:\?|$)/;
 const NO_SCRIPT = new Error("NOSCRIPT No matching script. Please use EVAL.");
 
-/**
- * Creates the deprecated `carryOut` method. The method is synchronous, so it can't use the gateway's asynchronous
- * executor.
- */
+/** The deprecated `carryOut` method is synchronous, so it can't use the gateway's asynchronous executor. */
 export function createCarryOut({ table, time, isDown, withStops, execute, send }: Server) {
   const keyLocking = new KeyLocking(table, true, { strictKeyLocking: false });
   const sources = new Map<string, Argument>();
@@ -87,7 +84,7 @@ export function createCarryOut({ table, time, isDown, withStops, execute, send }
   return carryOut as (...args: Parameters<typeof carryOut>) => CarriedOut;
 }
 
-/** Makes a response usable as a promise. The added methods aren't enumerable, so it still equals a plain object. */
+/** The added methods aren't enumerable, so the response still equals a plain object. */
 function addPromiseMethods(answer: Answer): Answer {
   const promise = Promise.resolve({ ...answer });
   for (const name of ["then", "catch", "finally"] as const)

@@ -16,7 +16,6 @@ export interface Scene {
   readonly clients: ReadonlyMap<string, StruckClient>;
 }
 
-/** A client's machine and its network to each server. */
 export interface StruckClient {
   readonly machine: Machine;
   readonly networks: readonly Network[];
@@ -40,7 +39,7 @@ const onStreams =
     for (const { streams } of networks) streams[what]();
   };
 
-/** Schedules a run's disasters. Each one picks from the clients that are running when it happens. */
+/** Each disaster picks from the clients that are running when it happens. */
 export function planDisasters({ kinds, random, faultsMs, time, server, injector, clients }: Scene): void {
   // Exclude the combinations that no lock can survive: a server that loses fencing tokens while its clock goes
   // backward, and a machine with both clocks wrong.

@@ -82,14 +82,12 @@ export interface InjectedFault {
   readonly server?: string;
 }
 
-/** Decides which faults happen, and records them. */
 export interface Injector {
   readonly injected: readonly InjectedFault[];
   /** A fault's probability per message, or 0 if the run excludes it or faults have ended. */
   rate(kind: FaultKind): number;
   /** Whether a planned fault happens. Records it if so. */
   inject(kind: FaultKind, id: string, client?: string, lastsMs?: number, server?: string): boolean;
-  /** Stops injecting faults. */
   end(): void;
   onFault(listener: (fault: InjectedFault) => void): void;
 }

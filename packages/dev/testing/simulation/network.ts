@@ -3,7 +3,6 @@ import type { NetworkFault, ScriptFault } from "./faults.ts";
 import type { ServerAnswer } from "./server.ts";
 import { createStreams, type Ends, type Streams } from "./streams.ts";
 
-/** The network between one client and the server. */
 export interface Network {
   readonly fetch: typeof globalThis.fetch;
   readonly streams: Streams;
@@ -30,8 +29,8 @@ export function createNetwork(ends: Ends): Network {
   const streams = createStreams(ends, { reachable, oneWayMs });
 
   /**
-   * Picks the faults for one request. It always draws the same number of random values, so excluding one fault from a
-   * run doesn't change which other faults occur.
+   * Always draws the same number of random values, so excluding one fault from a run doesn't change which other faults
+   * occur.
    */
   function drawFaults() {
     const id = `${link}#${++requests}`;

@@ -35,9 +35,8 @@ const MAX_SLOW_MS = 3000;
 const STEP_MS = [1000, 20_000] as const;
 
 /**
- * Schedules disasters for multiple servers. At any time, at most a minority of the servers have lost data or can't
- * vote, because a quorum can't tolerate more. In most runs, additional servers may be unreachable, which only delays
- * clients.
+ * At any time, at most a minority of the servers have lost data or can't vote, because a quorum can't tolerate more. In
+ * most runs, additional servers may be unreachable, which only delays clients.
  */
 export function planNodeDisasters(scene: NodeScene): void {
   const { kinds, random, faultsMs, mendMs, time, nodes, injector, clients } = scene;
@@ -48,8 +47,8 @@ export function planNodeDisasters(scene: NodeScene): void {
   const brokenUntil = new Map<string, number>();
 
   /**
-   * Picks a node for a fault. Pass `counts` if the fault makes the node unhealthy. Once `most` nodes are unhealthy,
-   * such a fault goes to one of those nodes, so the majority stays healthy.
+   * Pass `counts` if the fault makes the node unhealthy. Once `most` nodes are unhealthy, such a fault goes to one of
+   * those nodes, so the majority stays healthy.
    */
   function choose(chosen: number, lastsMs: number, counts: boolean): Node | undefined {
     const broken = nodes.filter(({ name }) => (brokenUntil.get(name) ?? 0) > time.nowMs);

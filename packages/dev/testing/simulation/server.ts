@@ -134,7 +134,6 @@ export async function startServer(
     stopped: boolean | undefined;
   }[] = [];
 
-  /** Notifies listeners of a command and the state right after it. */
   function tell(args: readonly string[], reply: Reply, isDuplicate = false): void {
     const looks = watchers.map(({ look }) => look(args));
     const seen = main.calls(looks.flat());
@@ -264,7 +263,7 @@ export async function startServer(
   return server;
 }
 
-/** Adapts a connection for the gateway. All clients can share it because commands run one at a time. */
+/** All clients can share the connection because commands run one at a time. */
 function engineOver(main: ValkeyConnection, subscribers: Subscribers): CommandEngine {
   const connection = {
     async send(args: Parameters<ValkeyConnection["send"]>[0]) {
@@ -293,13 +292,12 @@ function createSubscribers(valkey: Valkey) {
         if (all.delete(subscriber)) subscriber.connection.close();
       };
     },
-    /** Delivers published messages. Call it after each command. */
+    /** Call this after each command. */
     deliver() {
       for (const { connection, onMessage } of [...all])
         for (const message of connection.pushed())
           if (Array.isArray(message) && message[0] === "message") onMessage(String(message[2]));
     },
-    /** Closes all connections, as in a server shutdown. */
     cut() {
       for (const subscriber of [...all]) {
         all.delete(subscriber);

@@ -202,7 +202,6 @@ const SELDOM: ReadonlySet<FaultKind> = new Set(["lose-data", "failover", "step-s
  */
 const SELDOM_FOR_NODES: ReadonlySet<FaultKind> = new Set(["step-server-clock"]);
 
-/** Selects about half of the faults, each with its own rate. */
 function mix(
   random: Random,
   faults: readonly FaultKind[],

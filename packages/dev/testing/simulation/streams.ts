@@ -4,7 +4,6 @@ import type { Machine } from "./machine.ts";
 import type { SimulatedServer } from "./server.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
-/** The client and server of a simulated connection, plus the simulation's dependencies. */
 export interface Ends {
   readonly client: string;
   /** Prefix for this connection's fault IDs. Stable across runs. */
@@ -20,7 +19,6 @@ export interface Ends {
   readonly near: boolean;
 }
 
-/** One client's event streams. */
 export interface Streams {
   open(channel: string, signal: AbortSignal | null): Promise<Response>;
   /** Breaks the open streams; the client sees an error. */
@@ -31,7 +29,6 @@ export interface Streams {
   drop(): void;
 }
 
-/** An open subscription as the client sees it. */
 export interface EventStream {
   readonly response: Response;
   line(data: string): void;

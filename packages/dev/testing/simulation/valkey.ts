@@ -22,11 +22,10 @@ export interface Valkey {
 export type ServerReply = string | number | null | Error | Buffer | readonly ServerReply[];
 
 export interface ValkeyConnection {
-  /** Runs a command and returns its reply. Any messages it publishes are then available on other connections. */
+  /** Any messages the command publishes are then available on other connections. */
   call(...args: readonly Argument[]): ServerReply;
   /** Runs multiple commands without interleaving. Barely slower than a single command. */
   calls(commands: readonly (readonly Argument[])[]): ServerReply[];
-  /** Runs a command and returns the raw reply. */
   send(args: readonly Argument[]): Reply;
   /** Returns the messages published to this connection since the last call. */
   pushed(): ServerReply[];

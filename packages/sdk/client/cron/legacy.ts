@@ -5,8 +5,8 @@ import type { BeginAsk, BeginReply, FinishAsk, FinishReply } from "../../cron/in
 import { TASK_LIMITS } from "../../runs/check.ts";
 
 /**
- * Starts a run. If the service rejects the request, retries without `missedAfterMs`. Dropping that field is safe
- * because it only affects the job's status. The platform adapters set it by default.
+ * If the service rejects the request, retries without `missedAfterMs`. Dropping that field is safe because it only
+ * affects the job's status. The platform adapters set it by default.
  */
 export function beginAtAnyService(
   ask: BeginAsk,
@@ -17,9 +17,9 @@ export function beginAtAnyService(
 }
 
 /**
- * Finishes a run. If the service rejects the request, retries with `keepForMs` raised to a positive value. The oldest
- * services also reject `resultTypes`, so the last retry omits it. Recording success matters more than either field,
- * because the job runs again if its success isn't recorded.
+ * If the service rejects the request, retries with `keepForMs` raised to a positive value. The oldest services also
+ * reject `resultTypes`, so the last retry omits it. Recording success matters more than either field, because the job
+ * runs again if its success isn't recorded.
  */
 export function finishAtAnyService(
   ask: FinishAsk,

@@ -11,11 +11,11 @@ import type {
   ServerState,
 } from "../events.ts";
 
-// Event builders for tests. The default lock name is "x".
+// The default lock name is "x".
 
 type Of<Type> = HistoryEvent & { readonly type: Type };
 
-/** Builds an operation's events and server-side lease. "a1" belongs to client "a". */
+/** "a1" belongs to client "a". */
 export const of = (op: Operation) => {
   const event =
     <Type extends HistoryEvent["type"], Values extends readonly unknown[]>(
