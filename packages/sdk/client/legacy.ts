@@ -2,7 +2,6 @@
 
 import { hasCode } from "../core/errors.ts";
 
-/** Extends leases, retrying without `minFence` if necessary. */
 export function extendAtAnyService<Row extends { readonly minFence?: number }>(
   rows: readonly Row[],
   extend: (rows: readonly Omit<Row, "minFence">[]) => Promise<number[]>,
@@ -13,10 +12,7 @@ export function extendAtAnyService<Row extends { readonly minFence?: number }>(
   });
 }
 
-/**
- * Lists a page of locks with their details. If an older service rejects `details`, retries without it, and the locks
- * are then inspected individually.
- */
+/** If an older service rejects `details`, retries without it, and the locks are then inspected individually. */
 export function listAtAnyService<Page>(path: string, get: (path: string) => Promise<Page>): Promise<Page> {
   return get(`${path}&details=true`).catch((error) => {
     if (hasCode(error, "invalid-argument")) return get(path);

@@ -23,7 +23,7 @@ export class SharedStream {
     this.#read = read;
   }
 
-  /** Listens to a channel. Resolves when listening stops, which tells the caller that it may now miss messages. */
+  /** Resolves when listening stops, which tells the caller that it may now miss messages. */
   listen(channel: string, { ready, heard }: ListenEvents, signal: AbortSignal): Promise<void> {
     let wasOpen = false;
     const onEvent: OnEvent = (type, data) => {

@@ -11,7 +11,7 @@ const SILENCE_MS = 40_000;
 
 export type OnEvent = (type: string, data: string) => void;
 
-/** Reads an event stream. Resolves when it ends or fails to open. Never rejects. */
+/** Resolves when the stream ends or fails to open. Never rejects. */
 export type ReadStream = (call: Call, onEvent: OnEvent, signal: AbortSignal) => Promise<void>;
 
 export function streamsOver(

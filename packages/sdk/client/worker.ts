@@ -105,8 +105,8 @@ export function watchWorker(client: Client): MessagePort {
     return persisted ? [] : [...open.values()];
   };
   /**
-   * Releases the worker's attempts. Entries stay in `open` until the release request finishes, so the page can still
-   * release them if it unloads in the meantime.
+   * Entries stay in `open` until the release request finishes, so the page can still release them if it unloads in the
+   * meantime.
    */
   const releaseAll = async () => {
     const entries = [...open];

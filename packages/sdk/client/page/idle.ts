@@ -35,7 +35,7 @@ interface IdleSteps {
   letGo(): void;
 }
 
-/** Saves and releases after `idleMs` of inactivity. Returns a cancel function. */
+/** Returns a cancel function. */
 export function whenIdle(clock: Clock, idleMs: number, { isExcused, save, letGo }: IdleSteps): () => void {
   let activeAt = instant(clock);
   let timer: unknown;

@@ -4,7 +4,6 @@ import { pageWorker } from "./page-worker.ts";
 /** If a worker's report takes at least this long to arrive, assume that the page was blocked. */
 const HELD_UP_MS = 250;
 
-/** Uses the page worker's timers when available, and the page's own otherwise. */
 export const pageClock: Clock = {
   now: () => systemClock.now(),
   wall: () => systemClock.wall(),
@@ -19,9 +18,9 @@ function ownTimer(fn: () => void, ms: number): () => void {
 }
 
 /**
- * Runs a timer in the worker. If the page was blocked when the timer fired, `fn` waits for one more round trip to the
- * worker, so the worker's pending reports are handled first. That way, after a dialog closes, the page sees the
- * worker's renewals before it checks whether a lease has expired.
+ * If the page was blocked when the timer fired, `fn` waits for one more round trip to the worker, so the worker's
+ * pending reports are handled first. That way, after a dialog closes, the page sees the worker's renewals before it
+ * checks whether a lease has expired.
  */
 function workerTimer(fn: () => void, ms: number): () => void {
   const fire = () => {

@@ -1,4 +1,3 @@
-/** A task for the worker. */
 export interface Order {
   /** Delay before the first report. */
   readonly afterMs: number;
@@ -23,8 +22,8 @@ export interface Report {
 }
 
 /**
- * The worker's source code. It's a string so that bundlers don't need a second file, and so that compilers can't insert
- * calls to helpers that don't exist in the worker.
+ * The worker's source is a string so that bundlers don't need a second file, and so that compilers can't insert calls
+ * to helpers that don't exist in the worker.
  */
 const PROGRAM = `
 const timers = new Map();

@@ -48,10 +48,7 @@ export function createStandIn(transport: Transport): StandIn {
   };
 }
 
-/**
- * Tells the worker how to renew the lease if the page stops sending heartbeats. Returns a cancel function, which the
- * next heartbeat calls.
- */
+/** Returns a cancel function, which the next heartbeat calls. */
 function orderRenewals(transport: Transport, lease: LeaseState): () => void {
   const { names, claim, ttlMs } = lease.terms;
   const rows = names.map((name) => ({ name, owner: claim.owner, attemptId: claim.attempt, ttlMs }));

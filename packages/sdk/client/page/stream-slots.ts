@@ -28,7 +28,7 @@ function recordPageTransition({ type }: Event): void {
 const isHidden = () => globalThis.document?.visibilityState === "hidden";
 
 /**
- * Runs a stream in a free slot and resolves when it ends. Resolves immediately if no slot is free.
+ * Resolves immediately if no slot is free.
  *
  * @param giveUp - Must end the stream. Called if the tab becomes hidden while using a slot for visible tabs.
  */

@@ -62,7 +62,7 @@ export class LockRun {
     this.#waited = this.#wait();
   }
 
-  /** Releases the lease or leaves the queue. Never rejects. */
+  /** Never rejects. */
   async end(state: LockState = IDLE): Promise<void> {
     this.#show(state);
     this.#running.abort();
@@ -72,8 +72,8 @@ export class LockRun {
   }
 
   /**
-   * Takes over the lock. Concurrent calls (from a double-click, say) share one request, because a second request would
-   * revoke the lease that the first one acquired.
+   * Concurrent calls (from a double-click, say) share one request, because a second request would revoke the lease that
+   * the first one acquired.
    */
   takeOver(): Promise<void> {
     this.#takingOver ??= this.#steal().finally(() => {
@@ -124,8 +124,8 @@ export class LockRun {
   }
 
   /**
-   * Takes over the lock. The waiter stays in the queue meanwhile, in case the service denies the takeover. The request
-   * is aborted when this `LockRun` ends, because a later retry would evict the holder for nothing.
+   * The waiter stays in the queue during the takeover, in case the service denies it. The request is aborted when this
+   * `LockRun` ends, because a later retry would evict the holder for nothing.
    */
   async #steal(): Promise<void> {
     const { locks, name, options } = this.#request;
@@ -163,8 +163,8 @@ export class LockRun {
   }
 
   /**
-   * Releases the lease or leaves the queue after `idleMs` of inactivity. A waiter only counts as idle while its tab is
-   * hidden, so a forgotten tab leaves the queue without acquiring the lock.
+   * A waiter only counts as idle while its tab is hidden, so a forgotten tab leaves the queue without acquiring the
+   * lock.
    */
   #letGoWhenIdle(): void {
     const { idleMs, onIdle } = this.#request;
@@ -184,16 +184,13 @@ export class LockRun {
   }
 }
 
-/**
- * Calls `listener` when the lease ends. Prefers the lease's internal state, because `lease.signal` doesn't abort when
- * the lease is released.
- */
+/** Prefers the lease's internal state, because `lease.signal` doesn't abort when the lease is released. */
 function onEnd(lease: Lease, listener: () => void): void {
   if (isHeldLease(lease)) lease.leaseState.onEnd(listener);
   else lease.signal.addEventListener("abort", listener, { once: true });
 }
 
-/** Releases the lease, ignoring errors. If the release fails, it continues in the background or the lease expires. */
+/** If the release fails, it continues in the background or the lease expires. */
 async function release(lease: Lease | undefined): Promise<void> {
   await lease?.release().catch(() => {});
 }

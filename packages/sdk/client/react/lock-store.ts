@@ -17,7 +17,6 @@ export interface LockOthers {
 
 const NOBODY: LockOthers = { holder: undefined, waiters: [] };
 
-/** A `useSyncExternalStore` store that waits for and holds one component's lock while subscribed. */
 export class LockStore {
   /** Undefined when the hook is disabled. */
   readonly #request: LockRequest | undefined;
@@ -46,7 +45,7 @@ export class LockStore {
       this.#notify = undefined;
       unwatch?.();
       void run?.end();
-      // Reset the snapshot. Otherwise, a component in a hidden <Activity> would show stale lock state when revealed.
+      // Without this reset, a component in a hidden <Activity> would show stale lock state when revealed.
       this.#snapshot = this.#initial;
       notify();
     };

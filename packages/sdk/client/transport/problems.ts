@@ -7,8 +7,7 @@ import type { ProblemBody } from "./bodies.ts";
 export type Problem = Partial<ProblemBody>;
 
 /**
- * Returns the problem's title, formatted for use in an error message. Returns "" if the problem didn't come from the
- * lock service, because another server's title might echo the request.
+ * Returns "" if the problem didn't come from the lock service, because another server's title might echo the request.
  */
 export function ownTitle({ type, title }: Problem): string {
   return typeof type === "string" && type.startsWith("urn:holdfast:problem:") && typeof title === "string"
@@ -17,8 +16,8 @@ export function ownTitle({ type, title }: Problem): string {
 }
 
 /**
- * Lists the invalid fields if there are any, and otherwise returns the problem's `detail`. Both are safe to show,
- * because the service never echoes request values in them.
+ * The invalid fields and the problem's `detail` are safe to show, because the service never echoes request values in
+ * them.
  */
 function describeFaults(problem: Problem): string {
   const { errors, detail } = problem;
@@ -59,7 +58,7 @@ export function isFromProxy(status: number, problem: Problem): boolean {
   return ownTitle(problem) === "" && !REJECTION_STATUSES.includes(status);
 }
 
-/** Creates the error for a non-retryable response. `name` is the lock name, if any, and `text` is the response body. */
+/** `name` is the lock name, if any, and `text` is the response body. */
 export function problemError(
   status: number,
   problem: Problem,
@@ -107,7 +106,6 @@ function refusal(answered: string, problem: Problem): HoldfastError {
   return new HoldfastError("refused", why ? `${answered}: ${why}` : `${answered}.`, { reason });
 }
 
-/** Converts any error to a HoldfastError, for the `error` field of a lock state. */
 export function asError(error: unknown): HoldfastError {
   if (error instanceof HoldfastError) return error;
   const message = withExplanation(

@@ -122,7 +122,6 @@ export function extensions(rows: readonly Extension[]): { call: Call; count: num
   }));
 }
 
-/** Splits watched lock names into request-sized batches. */
 export function nameBatches(names: readonly string[]): string[][] {
   return toBatches(names, MAX_BYTES - 500, MAX_WATCHED);
 }

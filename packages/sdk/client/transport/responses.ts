@@ -9,8 +9,8 @@ import { DAY_MS } from "../../core/limits.ts";
 import type { InspectionBody, LeaseBody, LockPageBody, QueuedAnswer } from "./bodies.ts";
 import type { ServiceResponse } from "./transport.ts";
 
-// These functions convert the service's responses to command replies. A response may come from a proxy instead, so each
-// `read` function returns `undefined` for anything that the lock service wouldn't send.
+// A response may come from a proxy instead, so each `read` function returns `undefined` for anything that the lock
+// service wouldn't send.
 
 function isInteger(value: unknown, min = 0, max: number = Number.MAX_SAFE_INTEGER): value is number {
   return typeof value === "number" && Number.isSafeInteger(value) && value >= min && value <= max;
@@ -111,7 +111,7 @@ export function readNothing({ status }: ServiceResponse): true | undefined {
 
 type Shown = InspectReply["waiters"][number];
 
-/** Picks the fields that holders and waiters have in common. Drops any extra fields that a newer service sends. */
+/** Drops any extra fields that a newer service sends. */
 function known({ hash, weight, mode, metadata }: InspectionBody["waiters" | "holders"][number]) {
   return { hash, weight, mode, metadata } as Omit<Shown, "since">;
 }

@@ -9,9 +9,9 @@ export type GetToken = (options: { readonly refresh: boolean }) => string | Prom
 export interface Tokens {
   /** The latest token, unless the service rejected it. */
   readonly current: string | undefined;
-  /** Returns a valid token. Rejects with the provider's error. */
+  /** Rejects with the provider's error. */
   get(): Promise<string>;
-  /** Marks a token as rejected. Returns whether another can be fetched. */
+  /** Returns whether another token can be fetched. */
   refuse(token: string): boolean;
   /**
    * Fetches a new token, which may have more permissions, while the current one stays in use. Resolves to true on
@@ -44,8 +44,8 @@ export function fixedToken(token: string): Tokens {
 const EARLY_MS = 300_000;
 
 /**
- * Caches the token from `getToken`. Concurrent requests share one pending `getToken` call. Once that call has taken
- * longer than `timeoutMs`, the next request starts a new one.
+ * Concurrent requests share one pending `getToken` call. Once that call has taken longer than `timeoutMs`, the next
+ * request starts a new one.
  */
 export function providedToken(getToken: GetToken, clock: Clock, timeoutMs: number): Tokens {
   let token: string | undefined;

@@ -32,7 +32,7 @@ export interface Call {
   readonly name?: string | undefined;
 }
 
-/** A response. For errors, the body is a `Problem`. */
+/** For errors, the body is a `Problem`. */
 export interface ServiceResponse {
   readonly status: number;
   readonly body: Record<string, unknown> & Problem;

@@ -5,7 +5,7 @@ import { nameBatches } from "../transport/requests.ts";
 import { parseJson, type ServiceResponse } from "../transport/transport.ts";
 import { isPeople, type People } from "./watched-lock.ts";
 
-/** Supplies lock states. Both `read` and `follow` omit locks the token can't access. */
+/** Both `read` and `follow` omit locks the token can't access. */
 export interface Source {
   readonly clock: Clock;
   isClosed(): boolean;

@@ -21,7 +21,6 @@ interface Watch {
   readonly onChange: () => void;
 }
 
-/** Tracks the state of every lock watched through one client. */
 export class Watcher {
   readonly #source: Source;
   readonly #watches = new Set<Watch>();

@@ -205,8 +205,8 @@ function fail(message: string, error: unknown): never {
 export type Callback<T> = (error: Error | null, value?: T) => void;
 
 /**
- * Passes the result to the callback, if there is one. This behaves like Bluebird's `nodeify`. If the callback throws,
- * the error becomes an uncaught exception. The caller doesn't need to add a rejection handler to the returned promise.
+ * This behaves like Bluebird's `nodeify`. If the callback throws, the error becomes an uncaught exception. The caller
+ * doesn't need to add a rejection handler to the returned promise.
  */
 function nodeify<T>(work: Promise<T>, callback: Callback<T> | undefined): Promise<T> {
   if (typeof callback !== "function") return work;

@@ -36,8 +36,7 @@ export class ExecutionError extends HoldfastError {
 }
 
 /**
- * Creates the error for a failed vote. If most failures share an error code, it uses that code. Otherwise, it uses
- * `unavailable`.
+ * If most failures share an error code, it uses that code. Otherwise, it uses `unavailable`.
  *
  * @throws the underlying error if most failures came from outside this library.
  */

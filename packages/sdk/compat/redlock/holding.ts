@@ -58,7 +58,6 @@ export class Holding {
     return lease && this.#quorum === 1 ? beginWork(lease, work) : work();
   }
 
-  /** The owner token on one of the servers. */
   get owner(): string {
     return [...this.#leases.values()][0]?.owner ?? "";
   }
@@ -67,7 +66,7 @@ export class Holding {
     return this.#leases.get(client);
   }
 
-  /** Adds a lease. After `close`, it is released instead. */
+  /** After `close`, the lease is released instead. */
   add(client: Client, lease: Lease): void {
     if (this.#closed) return void releaseAfterWork(lease);
     this.#leases.set(client, lease);
@@ -89,7 +88,7 @@ export class Holding {
     this.#closed = true;
   }
 
-  /** Releases all leases. Failures are retried in the background. */
+  /** Failures are retried in the background. */
   async discard(): Promise<void> {
     this.close();
     await Promise.all([...this.#leases.values()].map(releaseAfterWork));
