@@ -24,8 +24,6 @@ export interface UpstashRedisClient {
 export type LockSource<Locks extends Mutexes = Mutexes> = Locks | Store | RestEndpoint | UpstashRedisClient;
 
 /**
- * Converts the client argument of a compatibility class to locks, calling `create` to build them from a store.
- *
  * From an `@upstash/redis` client, this takes only the URL and token, because `holdfast` has no dependencies. To use
  * the client's middleware too, pass `upstashStore(redis)`.
  *
@@ -62,8 +60,6 @@ interface Client {
 }
 
 /**
- * Tries once, then waits up to `waitMs` in the queue if the lock is held.
- *
  * The original libraries limit attempts rather than time, so the first request doesn't count toward `waitMs`. Just
  * opening a connection could outlast a wait of a few hundred milliseconds.
  *

@@ -13,9 +13,7 @@ type WaitUntil = (work: Promise<unknown>) => void;
  */
 export type Background = (work: Promise<unknown>, options?: { readonly endsWithCall: true }) => void;
 
-/**
- * Keeps background work alive after the response is sent. `apiName` names the public function or class that was called.
- */
+/** `apiName` names the public function or class that was called. */
 export function createBackground(apiName: string, waitUntil: WaitUntil | undefined): Background {
   return (work, options) => {
     const settled = work.catch(() => {});
@@ -63,10 +61,7 @@ function lambdaWarning(apiName: string): string {
   );
 }
 
-/**
- * Returns advice on where to pass `waitUntil`. The compatibility classes have no such option, so their users must pass
- * it to `createLocks` instead.
- */
+/** The compatibility classes have no `waitUntil` option, so their users must pass it to `createLocks` instead. */
 function waitUntilAdvice(apiName: string, otherOptions: string): string {
   const isClass = /^[A-Z]/.test(apiName);
   return isClass

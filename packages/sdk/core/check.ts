@@ -74,7 +74,7 @@ export function checkSignal(signal: unknown, name = "signal"): AbortSignal | und
   return polyfillSignal(signal as AbortSignal);
 }
 
-/** Describes a value for an error message. Only numbers are shown: any other value may contain a secret. */
+/** Only numbers are shown: any other value may contain a secret. */
 function show(value: unknown): string {
   return typeof value === "number" || value === null || value === undefined
     ? String(value)

@@ -38,7 +38,6 @@ export class BackgroundReleases {
     this.#byName.set(name, (this.#byName.get(name) ?? new Set<Release>()).add(release));
   }
 
-  /** Runs `call` after any pending releases of these locks. */
   after<T>(names: readonly string[], signal: AbortSignal | undefined, call: () => Promise<T>): Promise<T> {
     const releases = names.flatMap((name) => [...(this.#byName.get(name) ?? [])]);
     return releases.length === 0 ? call() : this.#awaitReleases(releases, signal).then(call);

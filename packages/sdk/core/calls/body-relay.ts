@@ -25,7 +25,6 @@ const CHUNKS_BETWEEN_PAUSES = 64;
 export interface RelayOptions {
   /** The request's signal. If it has aborted, an unread body that's too large to buffer is discarded. */
   readonly signal?: AbortSignal | undefined;
-  /** Called with the size of each chunk that's read from the source. */
   readonly onChunk?: (bytes: number) => void;
   /** Called when the body loses its reader. The reader's `cancel()` waits for the result, which must not reject. */
   readonly onCancel: (reason: unknown) => Promise<void> | undefined;
@@ -75,7 +74,7 @@ export class BodyRelay {
   }
 
   /**
-   * Reads the source to its end. Aborting `stop` cancels the source.
+   * Aborting `stop` cancels the source.
    *
    * @throws The source's error, or the abort reason of `stop`.
    */

@@ -48,7 +48,7 @@ export type RequestArguments<Options, T> =
   | [fn: (lease: Lease) => T | Promise<T>]
   | [options: Options, fn: (lease: Lease) => T | Promise<T>];
 
-/** Builds the target for a call. Throws if the name or weight is invalid. */
+/** Throws if the name or weight is invalid. */
 export type CreateTarget = (weight: number | undefined) => Target;
 
 interface ParsedCall {

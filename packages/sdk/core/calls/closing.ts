@@ -5,7 +5,7 @@ import { isWorkerd } from "../request-scope.ts";
 
 type Shutdown = (until: AbortSignal | undefined) => Promise<void>;
 
-/** Creates a client's public `close`. If `until` isn't a signal, `close` rejects and the client stays open. */
+/** If `until` isn't a signal, `close` rejects and the client stays open. */
 export function publicClose(shutdown: Shutdown): (options?: unknown) => Promise<void> {
   // `close` may be passed directly as an event listener or test hook, so it accepts any argument. Test runners would
   // mistake a visible parameter for a `done` callback or for fixtures, so the default value and `bind` hide it.
@@ -19,7 +19,6 @@ export class Closing {
   readonly #shutdown: Shutdown;
   /** Undefined in Workers, which have no shutdown signal and can't share a controller between requests. */
   readonly #controller = isWorkerd() ? undefined : new AbortController();
-  /** Aborts when the client is closed. */
   readonly signal: AbortSignal | undefined = this.#controller && polyfillSignal(this.#controller.signal);
   #closed: Promise<void> | undefined;
 

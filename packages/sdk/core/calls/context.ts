@@ -48,7 +48,6 @@ export interface LocksOptions extends ClientOptions, StoreOption {
 
 export const CLIENT_OPTIONS: readonly string[] = ["defaults", "onEvent", "waitUntil", "clock"];
 
-/** State shared by a client's locks. */
 export interface ClientContext<Commands extends LeaseCommands = LeaseCommands> {
   readonly clock: Clock;
   /** @throws HoldfastError `invalid-argument` when the client is closed. */

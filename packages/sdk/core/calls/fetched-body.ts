@@ -53,8 +53,8 @@ function isNode(): boolean {
 }
 
 /**
- * Returns the parts for building a copy of `response`. If `fetch` has decompressed the body, `head` omits the headers
- * that no longer apply. Otherwise, `head` is `response` itself.
+ * If `fetch` has decompressed the body, `head` omits the headers that no longer apply. Otherwise, `head` is `response`
+ * itself.
  *
  * @param body - The response's body, or a stream with the same content. After this call, use the returned `body`.
  * @param stop - If it aborts, this function stops waiting for the body and leaves the headers unchanged.
@@ -92,7 +92,7 @@ async function isDecoded(
   return length <= INSPECT_BYTES && hasOtherLength(reader, length - start.length);
 }
 
-/** Checks for valid UTF-8. That implies a decoded body, because compressed data is practically never valid UTF-8. */
+/** Valid UTF-8 implies a decoded body, because compressed data is practically never valid UTF-8. */
 function isText(bytes: Uint8Array): boolean {
   try {
     new TextDecoder("utf-8", { fatal: true }).decode(bytes, { stream: true });

@@ -41,7 +41,6 @@ export async function runToCompletion<T>(context: ClientContext, call: () => Pro
   }
 }
 
-/** Runs `fn` and releases the lease when it settles. */
 export async function runUnderLease<T>(
   context: ClientContext,
   lease: Lease,

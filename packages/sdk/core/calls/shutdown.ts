@@ -30,7 +30,6 @@ const POLL_MS = 10;
 /** Returns a `clock.now()` timestamp, or `Infinity` while it depends on a signal that hasn't aborted. */
 type GetDeadline = () => number;
 
-/** Returns the deadline for a `close()` that starts now. */
 export function closeDeadline(clock: Clock, until: AbortSignal | undefined): GetDeadline {
   let at = until ? Number.POSITIVE_INFINITY : clock.now() + FINISH_MS;
   const end = () => {
@@ -70,7 +69,7 @@ export async function endLeases(
 ): Promise<GetDeadline> {
   const started = clock.now();
 
-  /** Ends the leases that fail `shouldKeep`. Returns whether any remain. */
+  /** Returns whether any leases remain. */
   function releaseExcept(
     shouldKeep: (lease: LeaseState) => boolean,
     { isTimeUp }: { isTimeUp: boolean },

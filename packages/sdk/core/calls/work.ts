@@ -31,10 +31,7 @@ class SkippedError extends HoldfastError {
   }
 }
 
-/**
- * Acquires a mutex using `acquireFn`. The work piggybacks on every acquire request, because any of those requests could
- * be the one that gets the lock.
- */
+/** The work piggybacks on every acquire request, because any of those requests could be the one that gets the lock. */
 export async function acquireWith<T>(
   context: ClientContext,
   name: string,
@@ -59,8 +56,8 @@ export async function acquireWith<T>(
 }
 
 /**
- * Releases a lease from `acquireWith`, with work piggybacked on the release request. The request is sent even if the
- * lease is lost, so the store decides the outcome. If the request fails, the lease is unaffected.
+ * The release request is sent even if the lease is lost, so the store decides the outcome. If the request fails, the
+ * lease is unaffected.
  *
  * @throws HoldfastError `invalid-argument` if the lease was already released.
  */
@@ -98,7 +95,7 @@ export function supportsWork(locks: Partial<Client>): boolean {
   return locks.close !== undefined && contexts.has(locks.close);
 }
 
-/** Like `locks.tryAcquire`, but piggybacks work on the request. Check `supportsWork` first. */
+/** Check `supportsWork` first. */
 export function tryAcquireWith<T>(
   { close }: Client,
   name: string,

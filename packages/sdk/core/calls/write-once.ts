@@ -6,7 +6,6 @@ import { type ReleaseWork, releaseWith } from "./work.ts";
 
 // The client side of `lib/write-once.lua`, shared by `update` and `transaction`.
 
-/** Message parts for `unknown-outcome` errors. */
 export interface UnknownOutcomeText {
   /** What may have happened, and what to do. */
   readonly outcome: string;
@@ -17,7 +16,7 @@ export interface UnknownOutcomeText {
 const LEASE_ENDED = "the write was retried, but the lease had already ended.";
 
 /**
- * Sends writes with the release. Returns the reply if it confirms the writes or reports a script-specific failure.
+ * Returns the reply if it confirms the writes or reports a script-specific failure.
  *
  * @throws HoldfastError `unknown-outcome` if something may have been written. Any other error means nothing was
  * written.

@@ -24,7 +24,6 @@ export const raised: Rule = (reply) => reply === 1;
 
 export const converted: Rule = (reply) => first(reply) === "converted";
 
-/** True if any lease was extended. */
 export const extended: Rule = (reply) => Array.isArray(reply) && reply.some((leftMs) => leftMs > 0);
 
 /**

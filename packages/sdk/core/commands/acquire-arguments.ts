@@ -22,7 +22,6 @@ export type AcquireArguments = [
   options: RunOptions,
 ];
 
-/** Builds the trailing keys, arguments, and run options for `acquire.lua`. */
 export function encodeAcquire(
   store: Store,
   namespace: string,

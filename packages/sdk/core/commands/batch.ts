@@ -4,7 +4,6 @@ import { checkSyntax } from "./write-syntax.ts";
 
 /** A transaction's reads or writes, validated and encoded for `lib/batch.lua`. */
 export interface Batch {
-  /** The name of each command. */
   readonly names: readonly string[];
   readonly keys: readonly string[];
   readonly args: readonly string[];

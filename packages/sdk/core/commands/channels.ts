@@ -3,7 +3,7 @@ import { MAX_NAME_LENGTH } from "../limits.ts";
 // Notification channel names. They appear in URLs, so they only use URL-safe characters. They omit the namespace, which
 // is added when a name reaches the store. That lets a service between the client and the store choose the namespace.
 
-/** The channel for a client's waiters. The token is that client's secret. */
+/** The token is the client's secret. */
 export function wakeUpChannel(token: string): string {
   return `wake:${token}`;
 }

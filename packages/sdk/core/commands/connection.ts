@@ -44,7 +44,6 @@ export function checkStore(apiName: string, store: Store): void {
     throw wrongClient(`${apiName} needs a store: { store: restStore({ url, token }) }`, store);
 }
 
-/** Returns a `subscribe` function scoped to a namespace. */
 export function subscribeTo(store: Store, namespace: string): Subscribe | undefined {
   const { subscribe } = store;
   return (

@@ -1,4 +1,4 @@
-// The `holdfast/commands` entry point. Internal code imports the individual files directly.
+// Internal code imports the individual files directly.
 
 export type { ClientOptions } from "../calls/context.ts";
 export { createLocksOver } from "../create-locks.ts";

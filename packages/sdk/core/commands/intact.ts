@@ -1,14 +1,10 @@
 import type { Reply } from "../store/store.ts";
 import { decodeInteger, list } from "./replies.ts";
 
-/** Error message suffix for a value that was altered in transit. */
 export const NOT_TEXT =
   "is not UTF-8 text, or starts with a byte-order mark that the Redis client drops, so it can't be read intact";
 
-/**
- * Checks that a reply's strings weren't altered in transit. `measure` has the server's counts of their bytes and U+FFFD
- * characters (see `lib/text.lua`).
- */
+/** `measure` has the server's counts of the reply's bytes and U+FFFD characters (see `lib/text.lua`). */
 export function isIntact(reply: Reply | undefined, measure: Reply | undefined): boolean {
   const [bytes, replacements] = list(measure);
   const received = joinStrings(reply);

@@ -53,7 +53,6 @@ export interface Leftover {
 }
 
 export interface StoreLeaseCommands extends LeaseCommands {
-  /** Cancels many attempts in one request. */
   readonly cancelAll?: (orphans: readonly Leftover[], options: RunOptions) => Promise<void>;
   /** Whether waiters must confirm every reservation, even one that covers the full TTL. Off by default. */
   readonly confirmsEveryGrant?: boolean;

@@ -26,7 +26,6 @@ function hasExpiredLeasesLeft(reply: AcquireReply): boolean {
   return reply.status === "held" && reply.freeInMs === 0 && reply.place === 0;
 }
 
-/** Implements the lease commands with scripts. */
 export function leaseCommands(store: Store, namespace: string, emit: Emit): StoreLeaseCommands {
   if (isCommandStore(store)) return store.lockCommands(store, namespace, emit);
   const run = scriptCaller(store, namespace, emit);

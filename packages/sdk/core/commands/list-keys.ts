@@ -15,7 +15,6 @@ export async function listNames(
   return { names: [...new Set(keys)].map((key) => parseName(namespace, key)), cursor: next };
 }
 
-/** Returns the next cursor and a page of keys, using SCAN if the store supports it and a script otherwise. */
 export async function scanKeys(
   store: Store,
   cursor: string,

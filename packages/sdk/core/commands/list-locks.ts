@@ -94,7 +94,6 @@ export async function listLocks(
   return { locks: await listNamedLocks(store, namespace, names, { signal }), cursor: last(next) };
 }
 
-/** Returns the named locks that are in use. */
 export async function listNamedLocks(
   store: Store,
   namespace: string,
