@@ -10,7 +10,6 @@ local Recent = require('locks.recent')
 local ExtraFields = {}
 
 function ExtraFields.decode(record, text)
-  -- Removes a field from `text` and returns its value, or nil.
   local function take(name)
     if text == '' then return nil end
     local before, value, after = string.match(text, '^(.-)\t' .. name .. ' ([^\t]*)(.*)$')

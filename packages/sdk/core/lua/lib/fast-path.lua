@@ -15,7 +15,6 @@ local Waiter = require('locks.waiter')
 
 local FastPath = {}
 
--- Returns the first lock in KEYS, decoded by Record.decode_uncontended, or nil.
 local function read()
   local text = Lock.peek() or Record.blank_text('mutex', '1')
   if type(text) ~= 'string' then return nil end

@@ -13,7 +13,6 @@ function Form.digits(number)
   return string.format('%.17g', number)
 end
 
--- Records and replies encode booleans as 1 or 0.
 function Form.flag(is_true)
   if is_true then return 1 end
   return 0
@@ -24,7 +23,6 @@ function Form.decode(form, text)
   local values, from = {}, 1
   for i, field in ipairs(form.fields) do
     local name, convert = field[1], field[2]
-    -- The last field takes the rest of the string.
     local separator_at = i == #form.fields and #text + 1 or string.find(text, form.separator, from, true)
     if not separator_at then return nil end
     values[name] = convert(string.sub(text, from, separator_at - 1))

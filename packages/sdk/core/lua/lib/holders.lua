@@ -20,7 +20,6 @@ function Holders.find(lock, attempt)
   return Overflow.find(lock, attempt)
 end
 
--- Like Holders.find, but the owner token must also match.
 function Holders.find_own(lock, attempt, owner)
   local holder = Holders.find(lock, attempt)
   if holder and holder.owner == owner then return holder end
@@ -147,7 +146,6 @@ function Holders.break_all(lock)
   end
 end
 
--- Removes expired leases, starts their lock-delays if any, and returns their holders.
 function Holders.expire(lock)
   local record = lock.record
   local expired, has_more = Overflow.find_expired(lock)

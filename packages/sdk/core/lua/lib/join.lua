@@ -7,7 +7,6 @@ local Save = require('locks.save')
 
 local Join = {}
 
--- Counts a newly appended entry and returns its position.
 local function count_as_last(record, ticket)
   record.last_ticket = ticket
   record.waiters_behind = record.waiters_behind + 1
@@ -29,7 +28,6 @@ local function return_behind_first(lock, waiter, ticket)
   return Queue.count_behind(lock, ticket) + 1
 end
 
--- Moves a skipped waiter back to the front, and the current first waiter back into the sorted set.
 local function return_to_front(lock, waiter, ticket)
   local record, first = lock.record, lock.record.first
   -- Delete stale entries first. The returning waiter has a lower ticket than they do, so those entries would

@@ -11,7 +11,6 @@ local function expires_earlier(one, other)
   return one.fence < other.fence
 end
 
--- Returns the `count` holders that expire first.
 function Listing.holders(lock, count)
   local holders = Overflow.read(lock, '+inf', 0, count + MAX_STALE)
   for _, holder in ipairs(lock.record.holders) do

@@ -68,9 +68,8 @@ local function has_no_subscriber(lock, search, waiter)
   return true
 end
 
--- Whether the liveness check should skip this waiter. This is never called for a waiter queued behind the
--- caller: find_absent works from the front of the queue and stops at the first waiter that's present, and
--- the caller is always present.
+-- This is never called for a waiter queued behind the caller: find_absent works from the front of the queue
+-- and stops at the first waiter that's present, and the caller is always present.
 local function is_absent(lock, search, waiter)
   if Liveness.is_present(lock, waiter) then return false end
   if search.is_overdue then
@@ -122,7 +121,7 @@ local function gets_own_time(lock, old_first, new_first)
   return new_first.channel ~= nil
 end
 
--- Skips the absent waiters at the front. Returns whether there were any.
+-- Returns whether there were any absent waiters at the front.
 function Liveness.skip_absent(lock)
   local record = lock.record
   -- Queue.skip may restart the response window. Save its start time in case the next waiter should inherit

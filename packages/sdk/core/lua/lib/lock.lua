@@ -12,9 +12,8 @@ local Lock = {}
 
 local KEYS_PER_NAME = 5
 
--- Counts the locks in KEYS. The locks' keys may be followed by unrelated ones, such as the caller's
--- cancellation keys (attempts.lua). So a group of five keys only counts as a lock if its last key has the
--- expected suffix.
+-- The locks' keys may be followed by unrelated ones, such as the caller's cancellation keys (attempts.lua).
+-- So a group of five keys only counts as a lock if its last key has the expected suffix.
 local function count_names()
   local count = 0
   for first = 1, #KEYS, KEYS_PER_NAME do
@@ -30,7 +29,6 @@ function Lock.count()
   return name_count
 end
 
--- Returns the keys for the i-th lock in KEYS.
 function Lock.keys(i)
   local before = KEYS_PER_NAME * (i - 1)
   return {
@@ -104,9 +102,7 @@ function Lock.from_text(keys, text)
 
     -- Whether this script left new stale entries in the queue's sorted set (queue.lua).
     has_new_leftovers = false,
-    -- Whether this script skipped absent waiters.
     has_skipped = false,
-    -- An entry to delete from the queue's sorted set.
     entry_to_delete = nil,
     -- Whether to delete both overflow keys (overflow.lua).
     is_overflow_cleared = false,
@@ -157,19 +153,16 @@ function Lock.read(keys, kind, capacity)
   return lock
 end
 
--- The reply to a request that doesn't match the lock's kind or capacity.
 function Lock.mismatch(lock)
   return { 'kind', lock.record.kind, lock.record.capacity, lock.keys.index }
 end
 
--- Like Lock.read, but also rejects a lock of a different kind.
 function Lock.read_as(keys, kind, capacity)
   local lock, rejection = Lock.read(keys, kind, capacity)
   if lock and lock.record.kind ~= kind then return nil, Lock.mismatch(lock) end
   return lock, rejection
 end
 
--- Whether Lock.read rejected a newer version's record.
 function Lock.is_newer(rejection)
   return rejection ~= nil and rejection[1] == 'newer'
 end

@@ -87,7 +87,6 @@ local function begin_recovery(before, client, run_id)
   return member
 end
 
--- Stores run_id if it was unknown, and lengthens recovery if this client allows longer leases.
 local function update(member, client, run_id)
   local longer_by_ms = math.max(client.recovery_ms - member.recovery_ms, 0)
   local is_run_new = run_id ~= UNKNOWN_RUN and run_id ~= member.run_id
@@ -109,7 +108,7 @@ function Membership.check(client)
   return member
 end
 
--- Returns the membership if the server is voting and hasn't restarted. Read-only.
+-- Read-only.
 function Membership.read_if_voting(restarts)
   local member = Membership.read()
   if not member or member.state ~= Membership.VOTING then return nil end

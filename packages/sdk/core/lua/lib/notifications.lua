@@ -36,8 +36,8 @@ local function poll_message(waiter, in_ms)
   return 'first ' .. waiter.nonce .. ' ' .. Form.digits(in_ms)
 end
 
--- Tells the waiter when to poll. Returns false if no one received the message. A waiter with no channel polls
--- frequently anyway, so it's treated as notified.
+-- Returns false if no one received the message. A waiter with no channel polls frequently anyway, so it's
+-- treated as notified.
 function Notifications.tell_to_poll(waiter, in_ms)
   if not waiter.channel then return true end
   return Notifications.publish(waiter.channel, poll_message(waiter, in_ms))

@@ -76,7 +76,6 @@ function Overflow.read(lock, max_expiry, offset, count)
   return holders, #attempts == count
 end
 
--- Returns the earliest expiry at or after `from`, or nil.
 function Overflow.next_expiry(lock, from)
   if lock.record.overflow_weight == 0 then return nil end
   local key = lock.keys.expiries
@@ -104,7 +103,6 @@ function Overflow.find_expired(lock)
   return Overflow.read(lock, Form.digits(Clock.now()), 0, Limits.expiries)
 end
 
--- Invalidates any overflow entry for this attempt.
 function Overflow.hide(lock, attempt)
   if lock.record.overflow_weight > 0 then lock.record.hidden[attempt] = true end
 end
@@ -174,8 +172,7 @@ local function count_movable(lock)
   return max_count
 end
 
--- Moves the oldest holders out of a full record before it's saved. Holders added by this script are left for
--- a later script to move.
+-- Moves the oldest holders out of a full record before it's saved.
 function Overflow.make_room(lock)
   local record = lock.record
   if #record.holders <= MAX_IN_RECORD then return end

@@ -27,7 +27,6 @@ local function behind_first(record)
   return '(' .. Form.digits(record.first.ticket)
 end
 
--- Runs ZADD, creating the set with a TTL if it might not exist.
 function Queue.add(lock, ...)
   -- The set exists as long as the record counts waiters in it and its TTL hasn't expired.
   local key_exists = lock.record.waiters_behind > 0 and lock.record.keys_until > Clock.now()
@@ -51,14 +50,12 @@ function Queue.length(record)
   return record.waiters_behind + 1
 end
 
--- Counts the waiters behind the first, up to `ticket` if provided.
 function Queue.count_behind(lock, ticket)
   local max_score = '+inf'
   if ticket then max_score = Form.digits(ticket) end
   return redis.call('ZCOUNT', lock.keys.queue, behind_first(lock.record), max_score)
 end
 
--- Returns up to `count` waiters behind the first, starting at `offset`.
 function Queue.read_behind(lock, offset, count)
   if lock.record.waiters_behind == 0 then return {} end
   local key, from = lock.keys.queue, behind_first(lock.record)
@@ -71,7 +68,6 @@ function Queue.read_behind(lock, offset, count)
   return waiters
 end
 
--- Returns up to `count` of the newest waiters.
 function Queue.read_last(lock, count)
   local waiters = {}
   for _, entry in ipairs(redis.call('ZREVRANGE', lock.keys.queue, 0, count - 1)) do
@@ -94,7 +90,6 @@ function Queue.set_first(record, waiter)
   if record.roll_call_since > 0 and waiter.channel then record.roll_call_since = Clock.now() end
 end
 
--- Replaces the first waiter with the next one.
 function Queue.advance(lock)
   local record = lock.record
   -- Read three entries: the new first waiter, one to see whether anyone is behind it, and a spare in case

@@ -4,11 +4,9 @@ local Recent = {}
 Recent.EMPTY = '-'
 Recent.MAX_LENGTH = 16
 
--- Returns the list with the attempt prepended, dropping the oldest if it's full.
 function Recent.add(list, attempt)
   if list == Recent.EMPTY then return attempt end
   local longer = attempt .. ',' .. list
-  -- Truncate after MAX_LENGTH attempts.
   local find, comma_at = string.find, 0
   for _ = 1, Recent.MAX_LENGTH do
     comma_at = find(longer, ',', comma_at + 1, true)

@@ -62,7 +62,6 @@ local STORED = {
 
 local FIRST = { separator = ' ', fields = { { 'ticket', tonumber }, { 'entry', tostring } } }
 
--- Fields that are stored without conversion.
 local function copy_plain_fields(from)
   return {
     kind = from.kind,
@@ -171,7 +170,6 @@ function Record.encode(record)
   return Form.encode(STORED, stored) .. ExtraFields.encode(record)
 end
 
--- A serialized record with no holders, waiters, or history.
 function Record.blank_text(kind, capacity)
   return kind .. ' ' .. capacity .. ' 0 0 0 0 - - 0 - - - 0 0 0 0 0 -'
 end

@@ -46,7 +46,6 @@ end
 -- For fast-path.lua: matches an ENTRY with weight 1 and no lock-delay or capacity.
 local UNCONTENDED = '^(%S+) (%S+) (%d+) 1 exclusive 0 %d+ %d+ %S+ [^~ ]*~?!? (%S+)$'
 
--- Returns the attempt, owner, TTL, and metadata, or nil if the entry doesn't match UNCONTENDED.
 function Waiter.decode_uncontended(entry)
   local attempt, owner, ttl_ms, metadata = string.match(entry, UNCONTENDED)
   if not attempt then return nil end
