@@ -61,7 +61,6 @@ local function add_row(key)
   row_count = row_count + 1
 end
 
--- Adds rows and advances `cursor`.
 local function search()
   for _ = 1, MAX_SCANS do
     local keys

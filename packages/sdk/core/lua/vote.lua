@@ -34,7 +34,6 @@ local proposed_fence = tonumber(ARGV[5])
 -- clock passes its token, so such a token would keep the record around too long.
 local MAX_AHEAD_MICROS = 10000000
 
--- Returns the vote held by another try from the same client, or nil.
 local function find_other_try(lock)
   local holder = Holders.find(lock, candidate.attempt)
   if not holder or holder.owner == candidate.owner then return nil end
@@ -42,7 +41,6 @@ local function find_other_try(lock)
   return holder
 end
 
--- Whether the attempt ended, or this try was withdrawn or superseded.
 local function has_ended(lock)
   if Attempts.has_ended(lock, candidate.attempt) then return true end
   if Attempts.has_ended(lock, candidate.owner) then return true end

@@ -25,7 +25,7 @@ local attempt, scope, owner = ARGV[1], ARGV[2], ARGV[3]
 
 local HAD_VOTE, HAD_NO_VOTE, UNREADABLE = 1, 0, -1
 
--- Ends one try. The attempt may try again, so cancel only this try's owner and not the whole attempt.
+-- The attempt may try again, so cancel only this try's owner and not the whole attempt.
 local function end_try(lock)
   local holder = Holders.find_own(lock, attempt, owner)
   if holder and not Tries.is_shared(lock, owner) then Holders.remove(lock, holder) end

@@ -34,7 +34,6 @@ local function create()
   return redis.call('SET', key, value, 'NX') ~= false
 end
 
--- Returns whether the write succeeded.
 local function write()
   if read_digest == '' then return create() end
   if change == 'delete' then

@@ -7,7 +7,6 @@ import type { QuorumClient, QuorumNode } from "./quorum.ts";
 import { createRound, type Round } from "./round.ts";
 import { type Candidate, raiseFences, requestVote, type Vote, type VoteResult } from "./vote.ts";
 
-/** A node that voted yes. */
 export type Voter = Extract<Vote, { vote: "yes" }> & { readonly node: QuorumNode };
 
 /**
@@ -45,7 +44,6 @@ export class Ballot {
     this.#started = instant(client.clock);
   }
 
-  /** Requests a node's vote, at most once. */
   request(node: QuorumNode): Promise<VoteResult> {
     const known = this.#requests.get(node);
     if (known) return known;
@@ -141,7 +139,6 @@ export class Ballot {
     return usable.length + missing >= majority;
   }
 
-  /** How much longer to wait for missing votes. */
   #voteWaitMs(): number {
     const { majority, nodes } = this.#client;
     const votes = [...this.votes.values()].map(({ vote }) => vote);

@@ -10,7 +10,7 @@ import { createQuorumClient, type Quorum } from "./quorum.ts";
 import { endAttempt, forceRelease } from "./release.ts";
 import { toAttempt, tryToAcquire } from "./tries.ts";
 
-/** Lock commands for a quorum. `store` is the quorum store or a wrapper around it. */
+/** `store` is the quorum store or a wrapper around it. */
 export function quorumCommands(quorum: Quorum, store: Store, namespace: string, emit: Emit): StoreCommands {
   const client = createQuorumClient(quorum, namespace, emit);
   const run = runThrough(store, namespace, emit);

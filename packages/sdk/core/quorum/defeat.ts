@@ -4,7 +4,6 @@ import { noMajority } from "./node-errors.ts";
 import type { Quorum, QuorumNode } from "./quorum.ts";
 import type { VoteResult } from "./vote.ts";
 
-/** The result of a try. */
 export type Outcome =
   | Extract<AcquireAllReply, { status: "granted" | "ended" }>
   | (Extract<AcquireAllReply, { status: "held" }> & {

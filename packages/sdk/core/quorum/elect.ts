@@ -43,7 +43,6 @@ export async function elect(
   return outcome.status === "held" ? { ...outcome, unsettled } : outcome;
 }
 
-/** Returns the lease once a majority has voted for it and recorded its token, or `undefined` on failure. */
 async function win(client: QuorumClient, candidate: Candidate, ballot: Ballot): Promise<Outcome | undefined> {
   try {
     const voters = await ballot.collectVotes();
@@ -62,9 +61,9 @@ async function win(client: QuorumClient, candidate: Candidate, ballot: Ballot): 
 }
 
 /**
- * Chooses each lock's fencing token. A new lease uses one token for all its locks, because the holder sends a single
- * token with every write. That token is the greatest that any voter has for any of the locks. A lease won by an earlier
- * try keeps the tokens that a majority recorded.
+ * A new lease uses one fencing token for all its locks, because the holder sends a single token with every write. That
+ * token is the greatest that any voter has for any of the locks. A lease won by an earlier try keeps the tokens that a
+ * majority recorded.
  */
 function chooseFences(
   { majority }: QuorumClient,
