@@ -37,7 +37,6 @@ export function isWorkerd(): boolean {
   return (globalThis as WithPair).WebSocketPair !== undefined;
 }
 
-/** Returns a function that checks whether it's running in the request that created it. */
 function createRequestCheck(): () => boolean {
   const { WebSocketPair } = globalThis as unknown as Required<WithPair>;
   // Accessing a socket from another request throws synchronously.

@@ -97,12 +97,7 @@ function agreeOnFence(fences: readonly number[], majority: number): number {
   return sharedBy(fences, majority) ?? Math.min(...fences);
 }
 
-/**
- * Returns the node states that report the same holder, if those nodes plus any unresponsive ones form a majority.
- * Otherwise, returns `undefined`.
- *
- * @param replyCount - The number of nodes that responded.
- */
+/** @param replyCount - The number of nodes that responded. */
 function findAgreeing<T>(
   { majority, nodes }: QuorumClient,
   replyCount: number,
@@ -113,7 +108,7 @@ function findAgreeing<T>(
   return groupBy(states.filter(identify), identify).find((group) => group.length >= needed);
 }
 
-/** Returns the locks in use among `names`. The holder is omitted unless a majority agrees on it. */
+/** The holder is omitted unless a majority agrees on it. */
 export async function listQuorumLocks(
   client: QuorumClient,
   names: readonly string[],

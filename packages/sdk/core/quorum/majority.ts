@@ -1,4 +1,3 @@
-/** Returns a value that occurs at least `count` times. */
 export function sharedBy(numbers: readonly number[], count: number): number | undefined {
   return numbers.find((number) => numbers.filter((other) => other === number).length >= count);
 }

@@ -27,7 +27,7 @@ interface Admission {
   readonly minimum: number;
 }
 
-/** Reads a node's membership. If `admission` is given, first tries to admit the node as a voter. */
+/** If `admission` is given, first tries to admit the node as a voter. */
 export async function readMembership(
   quorum: QuorumClient,
   { store }: QuorumNode,

@@ -47,7 +47,6 @@ export interface QuorumOptions {
   readonly clock?: Clock;
 }
 
-/** Validated options with defaults applied. */
 export interface QuorumSettings extends Required<Omit<QuorumOptions, "labels" | "waitUntil" | "membership">> {
   readonly membership: string | undefined;
   readonly waitUntil: QuorumOptions["waitUntil"];

@@ -28,7 +28,7 @@ export class Pending {
     );
   }
 
-  /** Waits for the next request to finish. Returns false after `ms`. Rejects with the abort reason if aborted. */
+  /** Returns false after `ms`. Rejects with the abort reason if aborted. */
   async next(ms: number = MAX_TIMER_MS): Promise<boolean> {
     const reply = new Promise<true>((resolve) => {
       this.#onReply = () => resolve(true);

@@ -22,7 +22,7 @@ export interface PollResult {
   readonly errors: readonly NodeError[];
 }
 
-/** Requests one number per lock from every node. Returns once every lock has a result or all requests have finished. */
+/** Returns once every lock has a result or all requests have finished. */
 export async function poll(quorum: Quorum, question: Question, options: RunOptions): Promise<PollResult> {
   options.signal?.throwIfAborted();
   const round = createRound(quorum, options, question.retries);

@@ -7,7 +7,6 @@ import type { Emit } from "../events.ts";
 import type { Store } from "../store/store.ts";
 import { parseOptions, type QuorumOptions, type QuorumSettings } from "./options.ts";
 
-/** A node and measurements from its latest response. */
 export interface QuorumNode {
   readonly label: string;
   readonly store: Store;
@@ -26,7 +25,6 @@ export interface EarlierTries {
   readonly splits: number;
 }
 
-/** A quorum's nodes, settings, and in-process state. */
 export interface Quorum extends Omit<QuorumSettings, "waitUntil"> {
   readonly nodes: readonly QuorumNode[];
   readonly majority: number;
@@ -65,10 +63,8 @@ export function createQuorum(caller: string, stores: readonly Store[], options: 
   };
 }
 
-/** One client's view of a quorum, scoped to a namespace. */
 export interface QuorumClient extends Quorum {
   readonly namespace: string;
-  /** The membership key on each node. */
   readonly memberKey: string;
   /** Returns a node's ordinary single-store commands. */
   readonly commandsFor: (node: QuorumNode) => StoreCommands;

@@ -27,7 +27,7 @@ export interface Round {
   decided(): void;
 }
 
-/** Starts a round. Each request uses the node timeout, capped by the caller's remaining budget. */
+/** Each request uses the node timeout, capped by the caller's remaining budget. */
 export function createRound(quorum: Quorum, options: RunOptions, retries = 0): Round {
   const { clock, nodeTimeoutMs } = quorum;
   const { signal, background, onRetry } = options;

@@ -18,7 +18,7 @@ const LONG_IN_ROUND_TRIPS = 5;
  */
 const MAX_WAITING = 1000;
 
-/** Tries once to acquire all the locks or none. If they're busy, the reply includes a retry delay. */
+/** Tries once to acquire all the locks or none. */
 export async function tryToAcquire(
   client: QuorumClient,
   names: readonly string[],
@@ -50,7 +50,6 @@ export async function tryToAcquire(
   return { ...busy, retryInMs: retryInMs(client, busy, splits) };
 }
 
-/** Converts a try's claim to its attempt's claim. */
 export function toAttempt({ attempt, owner }: Claim): Claim {
   return { attempt, owner: owner.slice(0, owner.lastIndexOf(".")) };
 }

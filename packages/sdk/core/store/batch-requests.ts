@@ -87,8 +87,8 @@ function batchSize(calls: readonly Call[]): number {
 }
 
 /**
- * Sends calls as one batch and settles them. If the server rejects the whole request, its size or a single command may
- * be the cause. The batch is then halved and resent recursively, so a call is rejected only if it fails on its own.
+ * If the server rejects the whole request, its size or a single command may be the cause. The batch is then halved and
+ * resent recursively, so a call is rejected only if it fails on its own.
  *
  * Callers are notified of each resend because their commands may already have run, for example if only the reply was
  * too large.

@@ -73,7 +73,6 @@ export function createStore(transport: Transport, options: StoreTiming = {}): St
   return storeOver(transport, parseStoreTiming(transport.maker ?? "createStore", options));
 }
 
-/** Same as `createStore`, with parsed options. */
 export function storeOver(transport: Transport, { clock, retry, timeoutMs, acks }: ParsedTiming): Store {
   const { listen, traits = {} } = transport;
   const subscribe = listen && subscribeBy(clock, timeoutMs, listen);

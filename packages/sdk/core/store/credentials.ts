@@ -35,7 +35,7 @@ export function isTcpUrl(text: string): boolean {
   return /^(redis|valkey)s?:\/\//i.test(text);
 }
 
-/** Builds the error for a TCP URL. Such a URL contains a password, so the error shows at most the host. */
+/** A TCP URL contains a password, so the error shows at most the host. */
 function tcpUrlError(text: string, variable: string): HoldfastError {
   const [scheme] = text.split("//");
   const problem = `restStore: url must start with https://, but ${scheme}// is an address for TCP.`;

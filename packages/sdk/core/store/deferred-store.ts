@@ -1,6 +1,5 @@
 import type { Store } from "./store.ts";
 
-/** A store backed by one REST endpoint. */
 export type EndpointStore = Store & Required<Pick<Store, "subscribe" | "scan">>;
 
 /**

@@ -34,7 +34,7 @@ export function fetchFailure(error: unknown, sent: Sent): TryFailure {
 /** Node's `fetch` couldn't reach the server, possibly because a proxy is required. */
 const UNREACHED = /^(ENOTFOUND|EAI_AGAIN|ETIMEDOUT|EHOSTUNREACH|ENETUNREACH|UND_ERR_CONNECT_TIMEOUT)$/;
 
-/** Describes a failed connection. Quotes the error and sets it as `cause`, unless it contains a request secret. */
+/** Quotes the error and sets it as `cause`, unless it contains a request secret. */
 export function networkFailure(error: unknown, sent: Sent): TryFailure {
   const cause = isError(error) && !containsSecret(error, sent) ? error : undefined;
   // The code cannot contain a secret, so it is always shown.
@@ -55,7 +55,6 @@ export function connectionFailed(code: string, error: Error | undefined, sent: r
   return withExplanation(`the connection failed${hasCode ? ` (${code})` : ""}`, explanations.join(": "));
 }
 
-/** Whether the error, or anything it references, contains the request's token or an owner token. */
 export function containsSecret(error: unknown, { token, body }: Sent): boolean {
   const secrets = body.split(/[^\w-]+/).filter(isSecret);
   if (token.length >= MIN_SECRET_LENGTH) secrets.push(token);
@@ -77,7 +76,6 @@ function findCode(error: unknown): string {
   return typeof code === "string" ? code : "";
 }
 
-/** Whether this is a network or platform error, so a retry might succeed. */
 export function isNetworkError(error: Error): boolean {
   const { name, message, cause } = error;
   // React and Next.js set this property on control-flow errors.

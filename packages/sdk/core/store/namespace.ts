@@ -10,15 +10,13 @@ import { DEFAULT_NAMESPACE, NAMESPACE_VARIABLE, readNamespaceVariable } from "./
  * because an app may create clients before loading its environment.
  */
 export interface Namespace {
-  /** The namespace for a request sent now. */
   current(): string;
   /** Creates a namespaced object, such as a command set, whose members always use the current namespace. */
   bind<T extends object>(create: (namespace: string) => T): T;
 }
 
 /**
- * Returns the given namespace, falling back to the store's environment variables and then the default. `apiName` is the
- * public function that was called.
+ * `apiName` is the public function that was called.
  *
  * @throws HoldfastError `invalid-argument` for an invalid namespace.
  */

@@ -40,14 +40,11 @@ function durableObjectAdvice(apiName: string): string {
   return `To use a Durable Object, pass durableObjectStore(env.HOLDFAST) as the store option${how}.`;
 }
 
-/** Creates an error for a missing environment variable, with platform-specific setup instructions. */
 export function notConfigured(problem: string): HoldfastError {
   return invalid(`${problem} ${HOW_TO_SET[detectPlatform()]}`);
 }
 
 /**
- * Creates the error for when the environment specifies no database.
- *
  * @param apiName - The public function that was called.
  * @param env - Its `env` option, if any.
  */

@@ -4,7 +4,6 @@ import type { Reply } from "./store.ts";
 /** The reply to a command: its result or the server's error message. */
 export type CommandReply = { readonly result: Reply } | { readonly error: string };
 
-/** The replies to a command and its follow-up command. */
 export type Replies = readonly [reply: CommandReply, next?: CommandReply | undefined];
 
 /** Returns the follow-up command to send on the same connection, given the attempt's time limit. */

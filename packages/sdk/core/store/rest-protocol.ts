@@ -80,8 +80,7 @@ export function readEventStream(
 }
 
 /**
- * Reads the body and calls `onLines` once per chunk. Each call gets the lines that end in that chunk, which may be
- * none.
+ * Each `onLines` call gets the lines that end in one chunk, which may be none.
  *
  * @param signal - The `fetch` signal. Aborting it also ends the body.
  */

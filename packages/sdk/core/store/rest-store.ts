@@ -108,7 +108,6 @@ function storeFromEnv(
   return { ...store, reportsRetries: true, defaultNamespace: () => namespace ?? readNamespace(variables()) };
 }
 
-/** Trims whitespace and byte-order marks from a pasted value. Returns "" if it's missing. */
 function trimOption(name: string, value: unknown): string {
   if (value === undefined || value === null) return "";
   if (typeof value !== "string") throw invalid(`restStore: ${name} must be a string.`);
@@ -158,7 +157,6 @@ const PATH_AS_COMMAND = /^ERR (unknown command (?!.?eval)|wrong number of argume
 /** Upstash does not document the status of this error. */
 const RATE_LIMITED = /^(ERR )?Your database has been temporarily rate-limited/;
 
-/** Returns one reply per command, or a single outcome if the whole request was rejected. */
 function decode(
   { status, headers, text }: Answer,
   clock: Clock,
