@@ -1,6 +1,5 @@
 import { type Clock, systemClock } from "./clock.ts";
 
-/** A system clock that counts pending timers. */
 export interface CountingClock extends Clock {
   readonly pending: number;
 }

@@ -13,7 +13,6 @@ const LATE_MS = 100;
  */
 const uncounted = new WeakMap<Instant, number>();
 
-/** The time since `started` that counts against the deadline. */
 export function runningMs(clock: Clock, started: Instant): number {
   return elapsedMs(clock, started) - (uncounted.get(started) ?? 0);
 }

@@ -5,8 +5,8 @@ export type Loaders = Map<string, Promise<true>>;
 type WaitFor = (loader: Promise<true>) => Promise<true | undefined>;
 
 /**
- * Tracks one call's role in loading a script. Among concurrent calls, one becomes the loader and the rest wait.
- * Otherwise each would send the source, wasting a Worker's limit of 50 requests.
+ * Among concurrent calls that need a script, one becomes the loader and the rest wait. Otherwise each would send the
+ * source, wasting a Worker's limit of 50 requests.
  */
 export class ScriptLoading {
   readonly #loaders: Loaders;
@@ -24,10 +24,7 @@ export class ScriptLoading {
     this.#waitFor = waitFor;
   }
 
-  /**
-   * Use before the first request. If another call is loading the script, returns a promise to wait on. Otherwise, this
-   * call becomes the loader.
-   */
+  /** Use before the first request. */
   follow(): Promise<unknown> | undefined {
     const loader = this.#otherLoader();
     if (loader) return this.#hasEndedInTime(loader);
@@ -49,7 +46,6 @@ export class ScriptLoading {
     return true;
   }
 
-  /** Unblocks the calls waiting for this one. */
   end(): void {
     if (this.#loaders.get(this.#digest) === this.#own?.ended) this.#loaders.delete(this.#digest);
     this.#own?.end();

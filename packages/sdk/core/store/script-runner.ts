@@ -35,7 +35,6 @@ const REFUSES_KEY = /dynamic keys are not allowed/i;
 /** Limits the wait for another call to load a script, since that call may never get a response. */
 const MAX_LOAD_WAIT_MS = 1000;
 
-/** Runs a script by digest, sending the source only after NOSCRIPT. */
 export async function runScript(
   server: ScriptServer,
   script: Script,
@@ -98,10 +97,7 @@ function mayLockKeys(traits: ServerTraits, script: Script): boolean {
   return !script.plain && !(traits.refusesKeyLocking ?? traits.plain) && !traits.unlocked?.has(script.digest);
 }
 
-/**
- * Returns true if `error` means that the server rejected key locking. In that case, also turns key locking off in
- * `traits`, either for this script or for all scripts.
- */
+/** Returns true if `error` means that the server rejected key locking. */
 function recordKeyLockingRejection(traits: ServerTraits, script: Script, error: string): boolean {
   if (REFUSES_KEY.test(error)) traits.unlocked = new Set(traits.unlocked).add(script.digest);
   else if (REFUSES_KEY_LOCKING.test(error)) traits.refusesKeyLocking = true;

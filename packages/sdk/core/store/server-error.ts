@@ -146,12 +146,11 @@ export function findRefusalReason(line: string): RefusalReason | undefined {
   return classify(line)?.reason;
 }
 
-/** Whether the plan's quota is exhausted. Providers report this with various HTTP statuses. */
+/** Providers report an exhausted quota with various HTTP statuses. */
 export function isQuotaError(line: string): boolean {
   return findRefusalReason(line) === "quota";
 }
 
-/** Whether the server would return this error for every command. */
 export function refusesAllCommands(line: string): boolean {
   const rule = classify(line);
   return rule?.reason === "quota" || rule?.retry === "busy" || rule?.code === "unauthorized";

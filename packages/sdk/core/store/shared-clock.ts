@@ -6,7 +6,6 @@ export interface StoreWithClock extends Store {
   readonly sharedClock: Clock;
 }
 
-/** The clock that this store's clients use unless their options specify one. */
 export function defaultClock(store: Store): Clock {
   return (store as Partial<StoreWithClock>).sharedClock ?? systemClock;
 }

@@ -17,7 +17,7 @@ export interface StoreOption {
 export const STORE_OPTION: readonly string[] = ["store", "env"];
 
 /**
- * Returns the configured or default store. `apiName` is the public function that was called.
+ * `apiName` is the public function that was called.
  *
  * @throws HoldfastError `invalid-argument` if `store` isn't a store. This includes `store: undefined`, because the
  * environment might specify an unintended database, where locks wouldn't exclude anyone.

@@ -16,7 +16,6 @@ export interface ListenEvents {
  */
 export type Listen = (channel: string, events: ListenEvents, signal: AbortSignal) => Promise<unknown>;
 
-/** Creates a store's `subscribe` method, which rejects unless the server confirms within `timeoutMs`. */
 export function subscribeBy(clock: Clock, timeoutMs: number, listen: Listen): Subscribe {
   return (channel, onMessage, signal) =>
     new Promise((resolve, reject) => {

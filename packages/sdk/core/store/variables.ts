@@ -53,10 +53,7 @@ function hostOf(url: string): string | undefined {
   }
 }
 
-/**
- * Finds Vercel's variables when their names have a prefix. Vercel prompts for a prefix when a user connects a database
- * to a project.
- */
+/** Vercel prompts for a prefix when a user connects a database to a project. */
 function findPrefixed(variables: object): FoundCredentials | undefined {
   const names = variableNames(variables).filter((name) => name.endsWith(`_${VERCEL_VARIABLES.url}`));
   const [url, ...others] = names;
@@ -81,7 +78,7 @@ export function isHttpUrl(text: string): boolean {
 }
 
 /**
- * Reads two variables that must be set together. Returns `undefined` if neither is.
+ * Reads two variables that must be set together.
  *
  * @throws HoldfastError `invalid-argument` if only one is set.
  */

@@ -22,7 +22,6 @@ const FAILURES_KEPT_MS = 86_400_000;
  */
 const MAX_FAILURES_BYTES = 8000;
 
-/** Returns the jobs with failures recorded between two reads of `failuresKey`. */
 export function findNewFailures(before: string, now: string): string[] {
   const known = new Set(before.split("\n"));
   const added = now.split("\n").filter((line) => line !== "" && !known.has(line));
@@ -38,17 +37,16 @@ export function mayHaveMissedFailures(before: string, now: string): boolean {
   return new TextEncoder().encode(now).length > MAX_FAILURES_BYTES / 2;
 }
 
-/** Whether the job has any data. For jobs in a newer format, only the name is known. */
+/** For jobs in a newer format, only the name is known. */
 export function jobExists(job: FoundJob): boolean {
   return job.unknown || job.schedule !== null || job.runs.length > 0;
 }
 
-/** Manages the list of all job names. */
 export function createJobList(store: Store, namespace: string) {
   const keys = listKeys(namespace);
   /**
-   * Returns the script's reply, or `undefined` on failure. Errors are ignored because runs don't depend on the list,
-   * read-only tokens can't write it, and the next call repairs it.
+   * Errors are ignored because runs don't depend on the list, read-only tokens can't write it, and the next call
+   * repairs it.
    */
   async function write(action: string, ms: number, values: readonly string[], options: RunOptions) {
     if (values.length === 0) return [];
@@ -85,7 +83,7 @@ export function createJobList(store: Store, namespace: string) {
       const { job } = request.task as Occurrence;
       return add([job], Math.max(request.keepForMs, request.lockAtMostForMs, listedForMs(request)), options);
     },
-    /** Logs a failed run. Errors are ignored because the failure is already stored and will be found later anyway. */
+    /** Errors are ignored because the failure is already stored and will be found later anyway. */
     async recordEnd({ task, state, fence, round }: FinishAsk, options: RunOptions): Promise<void> {
       if (state !== "failed") return;
       const { job } = task as Occurrence;

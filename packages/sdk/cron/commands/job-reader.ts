@@ -14,7 +14,6 @@ import { historyScript } from "./scripts.generated.ts";
 /** Long-running scripts get killed, and each job costs three commands. */
 const JOBS_PER_SCRIPT = 15;
 
-/** Reads records using as many script calls as needed. */
 export interface Reader {
   readonly tasks: ReadTasks;
   jobs(jobs: readonly string[], limit: number, options: RunOptions): Promise<readonly FoundJob[]>;
@@ -30,7 +29,6 @@ export function createReader(store: Store, namespace: string, locks: InspectsLoc
         const keys = batch.flatMap((job) => jobKeys(namespace, job));
         return decodeHistories(await sendScript(store, historyScript, keys, [limit], options), batch);
       });
-      // The history can be outdated: see `reconcile`.
       const running = found.flatMap(({ runs }) => runs.filter(({ state }) => state === "running"));
       if (running.length === 0) return found;
       const { found: tasks } = await readTasks(running, false, options);

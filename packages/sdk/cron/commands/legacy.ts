@@ -26,7 +26,7 @@ type WriteList = (
   options: RunOptions,
 ) => Promise<unknown>;
 
-/** Scans one page of keys from cursor `from`. Returns the previously unlisted jobs and the next cursor. */
+/** Returns the previously unlisted jobs and the next cursor. */
 export async function scanLegacyJobs(
   store: Store,
   namespace: string,

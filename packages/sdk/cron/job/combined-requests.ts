@@ -30,7 +30,7 @@ export function combinedRequests(
 
   /**
    * Switches to separate requests if the error means that the store needs them. Such an error leaves the store
-   * unchanged. Rethrows any other error.
+   * unchanged.
    */
   function stopCombining(error: unknown): void {
     if (!isUnsupportedCommand(error) && !detectCrossSlot(database.store, error)) throw error;

@@ -8,7 +8,7 @@ import type { JobContext } from "./requests.ts";
 /** Options for `createCron`. */
 export interface CronOptions extends StoreContextOptions {}
 
-/** Creates a store-backed job context. `apiName` is the public function that was called. */
+/** `apiName` is the public function that was called. */
 export function storeContext(apiName: string, options: CronOptions): JobContext {
   const context = createStoreContext(apiName, options, jobCommands);
   const database = combinedDatabase(context);

@@ -84,8 +84,8 @@ function warnGuessedZone({ task }: ParsedRun): void {
 }
 
 /**
- * Implements `force` by reopening the occurrence so that it can run again. An occurrence that's still running isn't
- * reopened, and this delivery goes on to treat it as running.
+ * Implements `force`. An occurrence that's still running isn't reopened, and this delivery goes on to treat it as
+ * running.
  */
 async function reopen(context: Context, { task, plan, fingerprint }: ParsedRun): Promise<void> {
   const { commands } = context;

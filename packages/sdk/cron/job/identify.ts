@@ -8,11 +8,9 @@ import { parseSchedule, type Schedule } from "../schedule/schedule.ts";
 import type { CronRunOptions } from "./options.ts";
 import type { Origin } from "./origin.ts";
 
-/** The run that a call delivers, derived from its options. */
 export interface Delivery {
   readonly occurrence: Occurrence;
   readonly schedule: Schedule | undefined;
-  /** Parsed from `firedBy`. */
   readonly fired: Schedule | undefined;
   /** Time since the latest scheduled time. Set only if the call doesn't match the schedule. */
   readonly lateMs?: number;
@@ -22,11 +20,7 @@ export interface Delivery {
   readonly isTick?: boolean;
 }
 
-/**
- * Determines a call's occurrence: the explicit one, a scheduled time, or an interval tick, in that order.
- *
- * @throws HoldfastError `invalid-argument` if none is available or one is invalid.
- */
+/** @throws HoldfastError `invalid-argument` if no occurrence is available or one is invalid. */
 export function identify(options: CronRunOptions, wallMs: number, origin: Origin = {}): Delivery {
   const { skewMs, missedAfterMs = 0 } = options;
   if (skewMs !== undefined) checkMs("skewMs", skewMs, 0, DAY_MS);
@@ -40,8 +34,8 @@ export function identify(options: CronRunOptions, wallMs: number, origin: Origin
   const schedule = fired ?? declared;
   if (!schedule) return identifyTick(options, wallMs);
   const time = deriveTime(schedule, wallMs, skewMs);
-  // Skip the time zone guess and the lateness check below. A forced run is manual, so it isn't expected to match the
-  // schedule. With `mayBeLate`, a delay says nothing about the scheduler's time zone.
+  // A forced run is manual, so it isn't expected to match the schedule. With `mayBeLate`, a delay says nothing about
+  // the scheduler's time zone.
   if (options.force || origin.mayBeLate) return { occurrence: occurrenceAt(time), schedule, fired };
   const lateMs = wallMs - time;
   const hasExplicitZone = schedule.hasOwnZone || (options.timeZone !== undefined && !origin.isZoneAssumed);

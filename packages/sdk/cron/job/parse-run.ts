@@ -112,8 +112,7 @@ function createPlan(input: CronRunOptions, task: JobTask, firing: Firing, wallMs
 }
 
 /**
- * For an interval job, raises the default `lockAtMostForMs` to `lockAtLeastForMs` if needed. Otherwise, a long
- * `lockAtLeastForMs` would be rejected for exceeding `lockAtMostForMs`.
+ * Without this default, an interval job's long `lockAtLeastForMs` would be rejected for exceeding `lockAtMostForMs`.
  */
 function intervalDefaults({ lockAtLeastForMs = 0, lockAtMostForMs }: CronRunOptions, { isTick }: Firing) {
   if (!isTick || lockAtMostForMs !== undefined) return {};
@@ -121,10 +120,7 @@ function intervalDefaults({ lockAtLeastForMs = 0, lockAtMostForMs }: CronRunOpti
   return { lockAtMostForMs: Math.max(lockAtLeastForMs, HOUR_MS) };
 }
 
-/**
- * With `waitsUntilNextTime`, limits the wait to the next scheduled time. If this delivery and the next both waited, a
- * slow job would build a backlog.
- */
+/** If this delivery and the next both waited, a slow job would build a backlog. */
 function longestWaitMs({ occurrence: { scheduledAt }, schedule, origin }: Firing, wallMs: number): number {
   if (!origin.waitsUntilNextTime || scheduledAt === undefined) return Number.POSITIVE_INFINITY;
   // A delivery can arrive early, or after later scheduled times have passed.

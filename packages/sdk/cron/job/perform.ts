@@ -35,10 +35,7 @@ interface DeliveryState<T> {
   sawItRunning: boolean;
 }
 
-/**
- * Runs an occurrence once: checks whether there's work to do, acquires the lock, begins an attempt, and calls the
- * function. If it can't run, returns the reason, after waiting if the plan allows.
- */
+/** If the occurrence can't run, returns the reason, after waiting if the plan allows. */
 export async function perform<T>(
   context: JobContext,
   plan: Plan,
@@ -163,7 +160,6 @@ async function runRound<T>(
   return { ...attemptResult, result };
 }
 
-/** Returns false if the call shouldn't retry, such as when there's no backoff or the lease would expire first. */
 async function waitForRetry<T>(
   { context: { clock }, plan: { backoff, signal } }: DeliveryState<T>,
   lease: Lease,
