@@ -9,7 +9,6 @@ import {
 import type { CronCommands } from "../../runs/commands/task-commands.ts";
 import type { Context } from "../../runs/context.ts";
 
-/** The result of trying to acquire the lock. */
 export interface LockTry {
   /** `null` if the lock is busy. */
   readonly lease: Lease | null;
@@ -28,9 +27,7 @@ export interface JobContext extends Context {
   readonly combinedRequests?: (plan: Plan) => JobRequests;
 }
 
-/**
- * Sends one request per step. Used when lock requests can't include job commands, as with the lock service or a quorum.
- */
+/** Used when lock requests can't include job commands, as with the lock service or a quorum. */
 export function separateRequests(context: Context, plan: Plan): JobRequests {
   const requests = createStartRequests(context, plan);
   const tryLock = async () => ({
@@ -46,10 +43,7 @@ export function separateRequests(context: Context, plan: Plan): JobRequests {
   };
 }
 
-/**
- * Whether to try the lock despite this rejection. A run recorded as running may have crashed, and only the lock reveals
- * whether it's still alive.
- */
+/** A run recorded as running may have crashed, and only the lock reveals whether it's still alive. */
 export function needsLock({ state }: StartRejection): boolean {
   return state === "running" || state === "busy";
 }

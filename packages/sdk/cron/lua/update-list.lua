@@ -28,9 +28,8 @@ local function add_names(names)
   return redis.call('ZADD', names_key, unpack(scored_members))
 end
 
--- Picks listed names to check for expiration. A job's keys expire, but its entry in the list can't. Checking
--- several names whenever one is added keeps the list's size proportional to the number of live jobs, even if
--- nobody reads the list.
+-- A job's keys expire, but its entry in the list can't. Checking several names whenever one is added keeps
+-- the list's size proportional to the number of live jobs, even if nobody reads the list.
 local function pick_names_to_check(new_name)
   -- Member 0 is the placeholder.
   local count = redis.call('ZCARD', names_key) - 1

@@ -125,14 +125,9 @@ interface Firing {
   readonly knownLimit?: TimeLimit | undefined;
 }
 
-/** Runs one delivery. */
 export type Handle = (firing: Firing, work: (run: ScheduledRun) => unknown) => Promise<Outcome<unknown>>;
 
-/**
- * Validates a handler's arguments and returns a function that runs one delivery.
- *
- * @throws HoldfastError `invalid-argument` for an invalid name, function, or option.
- */
+/** @throws HoldfastError `invalid-argument` for an invalid name, function, or option. */
 export function createHandler(
   { maker: apiName, limitMs: defaultLimitMs, enforcesLimit, run: defaultRun }: Platform,
   name: string,
@@ -212,8 +207,7 @@ function checkOptions(apiName: string, options: CronHandlerOptions) {
   const known = checkKnown(options, [...CLIENT_OPTIONS, ...runOptions], `${apiName} option`);
   const { store: _store, env: _env, namespace: _namespace, host: _host, onEvent, ...named } = known;
   checkFunction("onEvent", onEvent);
-  // Drop `undefined` values. They would overwrite the platform's defaults, so `cron.run`'s defaults would apply
-  // instead.
+  // `undefined` values would overwrite the platform's defaults, so `cron.run`'s defaults would apply instead.
   const userOptions: typeof named = Object.fromEntries(
     Object.entries(named).filter(([, value]) => value !== undefined),
   );
@@ -255,10 +249,7 @@ function createContext(
   });
 }
 
-/**
- * Logs that this run is waiting for the lock. If the holder crashed, it logged nothing, so this line is the only
- * explanation of why the job is late.
- */
+/** If the holder crashed, it logged nothing, so this line is the only explanation of why the job is late. */
 function logWait(event: Extract<CronEvent, { type: "contended" }>): void {
   console.info(
     `holdfast: another run holds the lock ${JSON.stringify(event.name)}. If that run crashed, the lock expires ` +

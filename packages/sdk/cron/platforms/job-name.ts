@@ -1,17 +1,12 @@
 import { findMissingValues } from "../../once/missing-value.ts";
 import { jsonResponse } from "./responses.ts";
 
-// Resolves the job name for routes that serve multiple jobs.
-
 type Found = string | null | undefined;
 
 /** A route's job name, or a function that derives it from the route's arguments. */
 export type JobName<Args extends unknown[]> = string | ((...args: Args) => Found | Promise<Found>);
 
-/**
- * Returns the request's job name, or `undefined` if it has none. Names like `cron:null` count as missing, because they
- * would merge unrelated requests into one job.
- */
+/** Names like `cron:null` count as missing, because they would merge unrelated requests into one job. */
 export async function findJobName<Args extends unknown[]>(
   name: JobName<Args>,
   args: Args,
@@ -22,7 +17,7 @@ export async function findJobName<Args extends unknown[]>(
   return isName ? found : undefined;
 }
 
-/** Rejects an authorized request that has no job name. The handler isn't called, because no lock would protect it. */
+/** The handler isn't called, because no lock would protect it. */
 export function missingNameResponse(apiName: string): Response {
   const detail =
     `${apiName} ran nothing because the job name function returned no name, or a name containing "undefined" or ` +

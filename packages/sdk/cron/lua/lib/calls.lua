@@ -7,7 +7,6 @@ local Ttl = require('runs.ttl')
 
 local Calls = {}
 
--- Records which call started the attempt.
 function Calls.add_start(task, attempt, call_id)
   attempt.begun_by = Task.encode_begun_by(call_id, attempt.fence)
   attempt.calls = Recent.add(task.calls or Recent.EMPTY, call_id)
@@ -19,7 +18,6 @@ function Calls.give_up(task, call_id, ttl_ms)
   Task.write(task, { state = task.state or 'idle', calls = Recent.add(task.calls or Recent.EMPTY, call_id) })
 end
 
--- Whether the call gave up or its attempt ended.
 function Calls.is_over(task, call_id)
   return Recent.has(task.calls or Recent.EMPTY, call_id) and not Task.is_running_for(task, call_id)
 end

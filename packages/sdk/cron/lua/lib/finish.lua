@@ -46,8 +46,8 @@ function Finish.withdraw(attempt, task, job, ttl_ms)
   Task.record_withdrawal(task, attempt, ttl_ms)
 end
 
--- Returns the task's attempt count after this outcome. A rejection (such as a returned 429) doesn't count as
--- an attempt. Any other outcome does, even if its start request never arrived.
+-- A rejection (such as a returned 429) doesn't count as an attempt. Any other outcome does, even if its
+-- start request never arrived.
 local function counted_attempts(args, task)
   local is_rejection = args.state == 'failed' and args.result_stored == 0
   if not is_rejection then return math.max(task.attempts, 1) end

@@ -46,8 +46,7 @@ local JOB_FIELDS = {
   Hash.number('lives_until', 'lives', 0),
 }
 
--- Returns the job, or nil if there's no key or a newer version wrote the record. See runs.lua for
--- `order_key` and `runs_key`.
+-- See runs.lua for `order_key` and `runs_key`.
 function Job.read(key, order_key, runs_key)
   if not key then return nil end
   local job = Hash.read(key, JOB_FIELDS)

@@ -19,8 +19,8 @@ local function record_skip(call, reason)
     details = call.args.details,
   }
   Runs.add(call.job, call.args.call_id, run, call.args.keep_ms)
-  -- Trim after every skip. Readers fetch only the newest entries, so without trimming, a long series of
-  -- skips would hide the latest run from them.
+  -- Readers fetch only the newest entries, so without trimming, a long series of skips would hide the latest
+  -- run from them.
   Runs.trim(call.job)
 end
 

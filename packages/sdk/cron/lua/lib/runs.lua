@@ -54,8 +54,8 @@ local function occurrence_in(details)
   return string.match(details, '^{"occurrence":"(.-[^\\])"')
 end
 
--- Returns an attempt's run ID. Also accepts a task, which has its latest attempt's token and round. Skipped
--- deliveries have no attempt, so they're listed by call ID.
+-- Also accepts a task, which has its latest attempt's token and round. Skipped deliveries have no attempt,
+-- so they're listed by call ID.
 function Runs.id(attempt)
   return Form.digits(attempt.fence) .. '.' .. Form.digits(attempt.round)
 end
@@ -75,8 +75,8 @@ local function drop_oldest_runs(job, count)
   Runs.drop(job, dropped)
 end
 
--- Adds a run unless it already exists. `order_key` is written first, because trimming would never drop a run
--- that's only in `runs_key`. Both TTLs are checked, because either key may have been evicted independently.
+-- `order_key` is written first, because trimming would never drop a run that's only in `runs_key`. Both TTLs
+-- are checked, because either key may have been evicted independently.
 function Runs.add(job, id, run, ttl_ms)
   Ttl.ensure(job.order_key, Ttl.SET, ttl_ms)
   Ttl.ensure(job.runs_key, Ttl.HASH, ttl_ms)
@@ -84,14 +84,12 @@ function Runs.add(job, id, run, ttl_ms)
   redis.call('HSETNX', job.runs_key, id, encode_run(run))
 end
 
--- Drops the oldest runs. Between trims, the history may exceed MAX_RUNS, but readers never fetch more than
--- that.
+-- Between trims, the history may exceed MAX_RUNS, but readers never fetch more than that.
 function Runs.trim(job)
   local excess = math.min(redis.call('ZCARD', job.order_key) - MAX_RUNS, MAX_RUNS_DROPPED)
   if excess > 0 then drop_oldest_runs(job, excess) end
 end
 
--- Returns the run if it's in the history with a different state.
 function Runs.find_outdated(job, id, state)
   if not job then return nil end
   local run = decode_run(redis.call('HGET', job.runs_key, id))
@@ -99,8 +97,8 @@ function Runs.find_outdated(job, id, state)
   return nil
 end
 
--- Records how a run ended, unless that's already recorded. `outcome` has `state`, `ended_at`, and optionally
--- either new `details` or an `error` to add to the existing details.
+-- `outcome` has `state`, `ended_at`, and optionally either new `details` or an `error` to add to the
+-- existing details.
 function Runs.record_end(job, id, outcome)
   local run = Runs.find_outdated(job, id, outcome.state)
   if not run then return end

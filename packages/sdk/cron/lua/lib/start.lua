@@ -67,7 +67,6 @@ local function has_new_schedule(args, job)
   return args.schedule ~= '' and (args.schedule ~= job.schedule or args.time_zone ~= job.time_zone)
 end
 
--- Returns the latest scheduled time that was started before this one, or "".
 local function find_previous_time(args, job)
   if not job.latest_time or not args.scheduled_at then return '' end
   if job.latest_time >= args.scheduled_at then return '' end
@@ -77,7 +76,6 @@ local function find_previous_time(args, job)
   return Form.digits(job.latest_time)
 end
 
--- Prevents other occurrences from starting for lockAtLeastForMs.
 local function reserve_job(args, job)
   local reserved_until = Clock.now() + args.lock_at_least_ms
   if args.lock_at_least_ms > 0 and reserved_until > job.reserved_until then
@@ -85,7 +83,6 @@ local function reserve_job(args, job)
   end
 end
 
--- Commits the new attempt, and returns it.
 function Start.write_attempt(call)
   local args, task, job = call.args, call.task, call.job
   local attempt = Task.next_attempt(task, args)
@@ -131,8 +128,7 @@ local function update_job(args, job, attempt, must_be_listed)
   Job.write(job, changes, ttl_ms)
 end
 
--- Updates the job and its history after an attempt starts, and returns the reply. `must_be_listed` tells the
--- client to add the job to the job list.
+-- `must_be_listed` tells the client to add the job to the job list.
 function Start.report(call, attempt, options)
   local args, job = call.args, call.job
   local must_be_listed = options.must_be_listed

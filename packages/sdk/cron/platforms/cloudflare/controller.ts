@@ -8,8 +8,7 @@ export interface Controller extends CloudflareTrigger {
 }
 
 /**
- * Checks the arguments to `scheduled`. Routes and tests that call it directly often omit the ones that the unwrapped
- * handler didn't use.
+ * Routes and tests that call `scheduled` directly often omit the arguments that the unwrapped handler didn't use.
  *
  * @throws HoldfastError `invalid-argument` if the scheduled time or the context is missing.
  */
@@ -21,7 +20,6 @@ export function checkArguments(trigger: CloudflareTrigger | undefined, ctx: obje
     );
 }
 
-/** Merges the run and the controller into one object. */
 export function asController(
   run: ScheduledRun,
   controller: CloudflareTrigger & Partial<Controller>,

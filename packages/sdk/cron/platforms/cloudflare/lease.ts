@@ -19,7 +19,6 @@ const MIN_TTL_MS = 30_000;
  */
 const INTERVALS_PER_TTL = 1.5;
 
-/** Returns a trigger's default `ttlMs`. */
 export function chooseTtlMs(trigger: CloudflareTrigger, lockAtMostForMs = TRIGGER_LIMIT_MS): number {
   const wantedMs = Math.min(INTERVALS_PER_TTL * untilNextMs(trigger), lockAtMostForMs / 3, MAX_TTL_MS);
   return Math.min(Math.max(Math.ceil(wantedMs), MIN_TTL_MS), lockAtMostForMs);

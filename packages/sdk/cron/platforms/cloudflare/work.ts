@@ -33,8 +33,8 @@ export async function finishAllWork<Context extends CloudflareContext>(
 }
 
 /**
- * Returns a view of `ctx` with a different `waitUntil`. It's a proxy because `ctx` can't be modified (multiple jobs may
- * share it) or copied (its native methods require the original as `this`).
+ * Returns a proxy because `ctx` can't be modified (multiple jobs may share it) or copied (its native methods require
+ * the original as `this`).
  */
 function replaceWaitUntil<Context extends CloudflareContext>(
   ctx: Context,

@@ -12,8 +12,8 @@ export type LambdaHandler<Event, Context, Result> = (
 ) => Promise<Result> | void;
 
 /**
- * Calls a handler and waits until its promise settles or it calls its callback, whichever comes first. A handler that
- * returns something other than a promise doesn't count as finished, because its work may still be running.
+ * A handler that returns something other than a promise doesn't count as finished, because its work may still be
+ * running.
  *
  * @throws The handler's error, or an error for a `statusCode` that means the work isn't done.
  */

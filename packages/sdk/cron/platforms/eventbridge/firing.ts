@@ -3,9 +3,9 @@ import { fitTrigger } from "../trigger.ts";
 import { fromEventBridge, type ScheduledEvent } from "./occurrence.ts";
 
 /**
- * Identifies an invocation's run. The occurrence matches the one from `fromEventBridge`, so `withEventBridge` and code
- * that passes `fromEventBridge(event)` to `cron.run` recognize each other's runs. Each rule counts as a separate
- * trigger, so two rules that fire at the same time both run.
+ * The occurrence matches the one from `fromEventBridge`, so `withEventBridge` and code that passes
+ * `fromEventBridge(event)` to `cron.run` recognize each other's runs. Each rule counts as a separate trigger, so two
+ * rules that fire at the same time both run.
  */
 export async function describeInvocation(
   job: string,

@@ -11,7 +11,6 @@ interface Worker {
   waitUntil(work: Promise<unknown>): void;
 }
 
-/** One call of the route, whichever framework made it. */
 export interface Incoming {
   readonly request: Request;
   readonly worker: Worker | undefined;

@@ -15,8 +15,7 @@ export function withRetryDelay(
   headers: Headers,
   lockAtMostForMs: number,
 ): Outcome<unknown> {
-  // Only shorten the delay for `running` and `overlap`. The delay for `too-soon` is a known time, so an earlier retry
-  // would be wasted.
+  // The delay for `too-soon` is a known time, so an earlier retry would be wasted.
   if (outcome.outcome !== "skipped" || (outcome.why !== "running" && outcome.why !== "overlap"))
     return outcome;
   const { retryAfterMs: worstCaseMs = lockAtMostForMs } = outcome;
