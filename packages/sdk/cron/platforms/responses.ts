@@ -13,7 +13,6 @@ const REASONS = {
 
 const NO_STORE = { "cache-control": "no-store" };
 
-/** Fallback retry delay. */
 const DEFAULT_RETRY_AFTER_MS = 30_000;
 
 /**
@@ -104,7 +103,6 @@ export function requireDone<O extends Outcome<unknown>>(outcome: O): O {
   throw new HoldfastError("refused", `${subject} failed: ${String(error ?? "no attempts left")}`);
 }
 
-/** Whether the work is done, so the scheduler doesn't need to retry. */
 function isDone(outcome: Outcome<unknown>): boolean {
   if (outcome.outcome === "skipped") return outcome.why === "succeeded" && outcome.lateMs === undefined;
   return outcome.outcome === "ran" || outcome.outcome === "waited";

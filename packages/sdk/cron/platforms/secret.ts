@@ -19,8 +19,7 @@ async function hasBearerToken(headers: Headers, secret: string | undefined): Pro
   const received = /^bearer +(.+)$/i.exec(headers.get("authorization") ?? "")?.[1];
   // If the variable isn't set, reject everyone instead of accepting an empty secret.
   if (!secret || received === undefined) return false;
-  // Compare digests instead of the values. Digests have equal length, and the position where they differ reveals
-  // nothing about the secret.
+  // Digests have equal length, and the position where they differ reveals nothing about the secret.
   const [expectedDigest, receivedDigest] = await Promise.all([sha256(secret), sha256(received)]);
   return sameDigest(expectedDigest, receivedDigest);
 }

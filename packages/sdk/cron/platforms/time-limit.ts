@@ -8,14 +8,12 @@ import { type Clock, HoldfastError } from "../../core/index.ts";
  */
 const stopMarginMs = (limitMs: number) => Math.min(5000, limitMs / 60);
 
-/** The platform's time limit for a delivery. */
 export interface TimeLimit {
   readonly ms: number;
   /** The setting that gives the work more time. */
   readonly setting: string;
 }
 
-/** How far a delivery has gotten. */
 export type Stage = "connecting" | "waiting" | "running";
 
 /**
@@ -31,8 +29,8 @@ export function waitWithin({ ms }: TimeLimit, defaultLimitMs: number): number {
 }
 
 /**
- * Returns a signal that aborts when `callerSignal` does, or shortly before the platform's time limit. The lease can't
- * enforce that limit: the platform's timer includes the wait for the lock, but the lease's timer doesn't.
+ * The lease can't enforce the platform's time limit: the platform's timer includes the wait for the lock, but the
+ * lease's timer doesn't.
  */
 export function abortBeforeLimit(
   clock: Clock,

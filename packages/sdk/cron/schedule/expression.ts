@@ -61,7 +61,6 @@ export function toCroner(dialect: Dialect, names: readonly Field[], fields: read
   return [...seconds, ...written].join(" ").replace(/^0 (.*) \*$/, "$1");
 }
 
-/** A cron expression whose dialect is known. */
 export interface Expression {
   readonly dialect: ScheduleDialect;
   readonly fields: readonly string[];
@@ -74,8 +73,6 @@ export interface Expression {
 const MAX_LENGTH = 256;
 
 /**
- * Splits an expression into its fields.
- *
  * @param dialect - If `undefined`, it's detected from the expression, falling back to cron(8).
  * @throws HoldfastError `invalid-argument` for an invalid or ambiguous expression.
  */
@@ -118,12 +115,10 @@ function detectDialect(fields: readonly string[]): ScheduleDialect {
   return "cron";
 }
 
-/** Whether the field has numeric weekdays, which services interpret differently. */
 export function hasNumberedDays(days: string): boolean {
   return /\d/.test(days.replace(/[#/]\d+/g, ""));
 }
 
-/** The error for numeric weekdays in an unknown dialect. It shows both interpretations. */
 export function ambiguousDays(days: string): Error {
   const fromOne = translateQuartz(WEEKDAY, days);
   const fromZero = translateQuartz(

@@ -1,6 +1,5 @@
 // Rewrites each dialect's fields so that croner interprets them like the original scheduler.
 
-/** The fields of a cron expression. */
 export type Field = "second" | "minute" | "hour" | "day of month" | "month" | "day of week" | "year";
 
 const LIMITS: Readonly<Record<Field, readonly [number, number]>> = {
@@ -52,7 +51,6 @@ function translatePart(field: Field, part: string): string {
   return listRange(first, last, step, [min, max]).map(write).join(",") || part;
 }
 
-/** Lists a range's values, wrapping around if `last` is before `first`. */
 function listRange(
   first: number,
   last: number,

@@ -62,7 +62,7 @@ function noSuchTime(text: string): Error {
   );
 }
 
-/** Whether the date exists. `Date` rolls some invalid dates into the next month. */
+/** `Date` rolls some invalid dates into the next month. */
 function isDay(date: string): boolean {
   return new Date(date).toJSON()?.startsWith(date) ?? false;
 }

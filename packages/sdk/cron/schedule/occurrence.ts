@@ -15,7 +15,7 @@ export interface JobTask {
 }
 
 /**
- * Parses a caller-supplied occurrence. The same time in any format is the same occurrence.
+ * The same time in any format is the same occurrence.
  *
  * @throws HoldfastError `invalid-argument` if it's invalid or in the future.
  */
@@ -41,7 +41,6 @@ function readTime(given: unknown): number | undefined {
   return parseTime(given);
 }
 
-/** Trims the ID and normalizes it to Unicode NFC. */
 function checkId(given: string): string {
   const id = given.normalize("NFC").trim();
   if (!/^[^\p{Cc}\p{Cs}]+$/u.test(id)) throw noOccurrence();
@@ -58,15 +57,12 @@ export function occurrenceAt(scheduledAt: number): Occurrence {
   return { id: new Date(scheduledAt).toISOString(), scheduledAt };
 }
 
-/**
- * The occurrence for a plain timer tick. Processes tick at different times, so only `lockAtLeastForMs` catches
- * duplicates.
- */
+/** Processes tick at different times, so only `lockAtLeastForMs` catches duplicates. */
 export function occurrenceOfTick(wallMs: number): Occurrence {
   return { id: `tick ${new Date(wallMs).toISOString()}`, scheduledAt: undefined };
 }
 
-/** The occurrence for a manual run. It's named after the minute, so a retried request doesn't run twice. */
+/** The occurrence is named after the minute, so a retried request doesn't run twice. */
 export function occurrenceByHand(wallMs: number): string {
   return `by hand ${new Date(wallMs).toISOString().slice(0, "2026-11-21T02:00".length)}Z`;
 }

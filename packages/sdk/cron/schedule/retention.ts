@@ -7,7 +7,7 @@ const MIN_OCCURRENCE_KEEP_MS = 7 * DAY_MS;
 export const LISTED_AS_MISSED_MS = 90 * DAY_MS;
 const TIMES_REMEMBERED = 5;
 
-/** The default `keepForMs`. It spans several scheduled runs, so a monthly run is kept for more than a month. */
+/** The default spans several scheduled runs, so a monthly run is kept for more than a month. */
 export function defaultKeepMs(schedule: Schedule | undefined, scheduledAt: number): number {
   if (!schedule) return MIN_OCCURRENCE_KEEP_MS;
   const { max } = TASK_LIMITS.keepForMs;

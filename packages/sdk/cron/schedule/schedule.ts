@@ -65,7 +65,7 @@ function createSchedule(expression: Expression, timeZone: string): Schedule {
   return { text, timeZone, hasOwnZone, ...times };
 }
 
-/** Parses a stored schedule. Returns `undefined` on failure, because a newer version may have written it. */
+/** Returns `undefined` on failure, because a newer version may have written the schedule. */
 export function parseStored(stored: {
   readonly schedule: string | null;
   readonly timeZone: string | null;

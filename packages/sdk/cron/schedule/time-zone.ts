@@ -22,11 +22,7 @@ const SUGGESTIONS: Readonly<Record<string, string>> = {
   PST: "America/Los_Angeles",
 };
 
-/**
- * Validates a time zone and returns its name.
- *
- * @throws HoldfastError `invalid-argument` for unknown zones and for abbreviations, which are ambiguous.
- */
+/** @throws HoldfastError `invalid-argument` for unknown zones and for abbreviations, which are ambiguous. */
 export function checkZone(timeZone: unknown): string {
   if (timeZone === "UTC") return timeZone;
   const zone = typeof timeZone === "string" ? tidy(timeZone) : "";

@@ -4,9 +4,7 @@ import { DAY_MS } from "../../runs/check.ts";
 // Uses croner to compute an expression's scheduled times, in milliseconds since the epoch.
 
 export interface Times {
-  /** Returns the first scheduled time after `ms`, if any. */
   after(ms: number): number | undefined;
-  /** Returns the last scheduled time at or before `ms`. */
   atOrBefore(ms: number): number | undefined;
 }
 
@@ -69,7 +67,6 @@ function cronerTimes(text: string, timezone: string, clockChanges: ClockChanges)
 /** Leap years can be eight years apart. */
 const MAX_MONTHS_SEARCHED = 8 * 12 + 1;
 
-/** Searches each month using the schedule for that month's length. */
 function monthByMonth(byLength: ReadonlyMap<number, Times>, monthStarts: Times): Times {
   function monthAt(ms: number) {
     const start = monthStarts.atOrBefore(ms) ?? 0;

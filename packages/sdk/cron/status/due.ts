@@ -15,7 +15,6 @@ export function hasStarted(run: RunRecord): boolean {
   return run.state !== "skipped";
 }
 
-/** Returns how late a run can be before it's considered missed, based on the job's setting or recent runs. */
 export function allowedDelayMs(history: JobHistory, schedule = parseStored(history)): number {
   const { missedAfterMs, runs } = history;
   if (missedAfterMs) return missedAfterMs;

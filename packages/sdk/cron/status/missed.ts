@@ -108,8 +108,8 @@ export function withoutSuccess(records: RecordsByTime, runsByTime: RunsByTime): 
 }
 
 /**
- * Returns how a scheduled time was missed, or `undefined` if it wasn't. Both sources are needed: the record expires
- * after `keepForMs` and doesn't cover runs with an ID, while the history only has recent runs.
+ * Both sources are needed: the record expires after `keepForMs` and doesn't cover runs with an ID, while the history
+ * only has recent runs.
  */
 function missedState(record: TaskRecord | null, runs: readonly RunRecord[]): Missed["state"] | undefined {
   const states = [record?.state, ...runs.map((run) => (showsSuccess(run) ? "succeeded" : run.state))];

@@ -110,10 +110,7 @@ async function missedIn(
     .sort((one, other) => +one.scheduledAt - +other.scheduledAt);
 }
 
-/**
- * Returns the retry options for a report's requests. The retries must outlast an outage, because the next run assumes
- * that this report was made.
- */
+/** The retries must outlast an outage, because the next run assumes that this report was made. */
 function createRetryWindow(): RunOptions {
   let failedTries = 0;
   return {

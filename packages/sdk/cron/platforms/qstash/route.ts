@@ -138,7 +138,7 @@ function checkOptions(options: QStashOptions): CronHandlerOptions {
   return shared;
 }
 
-/** Returns a 401 unless the caller is allowed. The reason is only logged, because the caller could be anyone. */
+/** The reason for a 401 is only logged, because the caller could be anyone. */
 async function authorize(incoming: Incoming, { env, url }: QStashOptions): Promise<Response | undefined> {
   const places = [env ?? {}, incoming.worker?.env ?? {}, processEnv()];
   if (await hasSecret(incoming.request.headers, readSecrets(places))) return undefined;

@@ -12,8 +12,8 @@ const CLOCK_TOLERANCE_S = 5;
 type ReadVariable = (name: string) => string;
 
 /**
- * Verifies QStash's signature. Returns why the request is rejected, or `undefined` if it's valid. The reason never
- * quotes the request, whose URL may contain secrets.
+ * Returns why the request is rejected, or `undefined` if it's valid. The reason never quotes the request, whose URL may
+ * contain secrets.
  *
  * @param url - The exact URL that the message must be signed for. Without it, only the path and query are compared,
  *   because proxies change the origin.
@@ -53,7 +53,6 @@ function readKeys(headers: Headers, read: ReadVariable): string[] {
     .filter((key) => key !== "");
 }
 
-/** Returns the token's claims, or the reason why it's invalid. */
 async function verify(token: string, keys: readonly string[]): Promise<JWTPayload | string> {
   for (const key of keys) {
     try {

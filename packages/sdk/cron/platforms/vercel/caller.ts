@@ -4,7 +4,7 @@ const FUNCTION_TARGET =
   'A Vercel schedule with a "function" target never sends CRON_SECRET. Give the schedule a "path" instead, or call ' +
   "cron.run with fromVercel inside handleSchedule.";
 
-/** Rejects a request without the secret. The reason is only logged, because the caller could be anyone. */
+/** The reason for the rejection is only logged, because the caller could be anyone. */
 export function refuseCaller(maker: string, headers: Headers, secrets: readonly string[]): Response {
   if (secrets.length === 0)
     console.error(

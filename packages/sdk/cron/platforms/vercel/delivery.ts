@@ -31,11 +31,7 @@ type Work = (run: ScheduledRun) => unknown;
 /** Runs the work for one request unless it's a duplicate, and returns a response describing the outcome. */
 type Deliver<Args> = (exchange: Exchange, args: Args, work: Work) => Promise<Response>;
 
-/**
- * Shared by `vercelCron` and `withVercelCron`.
- *
- * @throws HoldfastError `invalid-argument` for an invalid name, function, or option.
- */
+/** @throws HoldfastError `invalid-argument` for an invalid name, function, or option. */
 export function createDelivery<Args extends unknown[]>(
   maker: string,
   name: JobName<Args>,
@@ -106,15 +102,15 @@ async function attemptWork(
     if (isResponse(result) && CALLER_REFUSED.includes(result.status)) throw new FailedResponse(result);
     return result;
   } catch (error) {
-    // Stop retrying. Another attempt would be rejected too, or would find the response already used.
+    // Another attempt would be rejected too, or would find the response already used.
     if (error instanceof FailedResponse || hasFailed() || exchange.hasAnswered()) giveUp.abort(error);
     throw error;
   }
 }
 
 /**
- * Returns the error for a failure status on the framework's response. A status that may come from a timeout instead of
- * the handler gets a plain `Error`, so it isn't treated as the handler's rejection.
+ * A status that may come from a timeout instead of the handler gets a plain `Error`, so it isn't treated as the
+ * handler's rejection.
  */
 function errorForStatus(head: { status: number }): Error {
   const message = `the handler responded with status ${head.status}.`;

@@ -34,7 +34,6 @@ export type RouteAnswer<Input> = [Input] extends [ReturningInput]
     ? undefined
     : Response;
 
-/** A route invocation in any framework. */
 export interface Exchange {
   readonly request: WebRequest;
   /** The status the handler set on the framework's response object. */

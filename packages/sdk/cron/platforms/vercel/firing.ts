@@ -22,7 +22,6 @@ export async function describeFiring(
   return { run, origin: { trigger: await nameTrigger(request, secrets) } };
 }
 
-/** Extra options for a request without a scheduled time. */
 function withoutTime(
   fired: ReturnType<typeof fromVercel>,
   schedule: string | undefined,
@@ -63,10 +62,7 @@ function asInQuery(text: string): string {
   return url.search.slice(1);
 }
 
-/**
- * Adds the environment and branch to the job name outside production. Previews run schedules too, and with the same
- * database and job name, they would claim production's runs.
- */
+/** Previews run schedules too, and with the same database and job name, they would claim production's runs. */
 function nameJob(job: string, read: ReadVariable): string {
   const environment = read("VERCEL_TARGET_ENV") || read("VERCEL_ENV") || "production";
   if (environment === "production") return job;

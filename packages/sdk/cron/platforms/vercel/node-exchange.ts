@@ -8,7 +8,6 @@ export interface NodeRequest {
   readonly headers: { readonly [name: string]: string | readonly string[] | undefined };
 }
 
-/** The part of a `ServerResponse` needed to respond. */
 export interface NodeResponse {
   statusCode: number;
   readonly headersSent: boolean;

@@ -60,7 +60,6 @@ export function findLongestDelayMs(expression = ""): number {
   return AT_MOST_DAILY.test(expression) ? DAILY_DELAY_MS : SCHEDULES_DELAY_MS;
 }
 
-/** Returns the request's schedule name, including its namespace. */
 export function readScheduleName(headers: Headers): string | undefined {
   const name = headers.get("x-vercel-schedule-name");
   return name ? qualify(name, headers.get("x-vercel-schedule-namespace") || undefined) : undefined;

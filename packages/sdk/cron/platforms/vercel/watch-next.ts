@@ -5,7 +5,6 @@ const NO_ERRORS: readonly unknown[] = ["route", "router"];
 
 type Next = (...passed: unknown[]) => unknown;
 
-/** A single call to a route. The route's handler may pass an error to `next`. */
 interface Watched<Args> {
   readonly args: Args;
   /**
@@ -15,7 +14,6 @@ interface Watched<Args> {
   readonly exchange: Exchange;
   /** Resolves when the handler passes an error to `next`. */
   readonly passedOn: Promise<void>;
-  /** Returns the handler's result, or throws the error it returned or passed to `next`. */
   checkResult<T>(result: T): T;
 }
 
