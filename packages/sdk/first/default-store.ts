@@ -5,8 +5,7 @@ import { findDatabase, readNamespace } from "../core/store/variables.ts";
 let latest: { readonly env: object; readonly settings: string; readonly store: Store } | undefined;
 
 /**
- * Returns the previous default store if the environment variables haven't changed, or `created` otherwise. Reusing the
- * store lets concurrent `isFirst` calls share requests, which matters because a Worker can send only 50.
+ * Reusing the store lets concurrent `isFirst` calls share requests, which matters because a Worker can send only 50.
  */
 export function reuseDefaultStore(created: Store, env: object = processEnv()): Store {
   const database = findDatabase(env);

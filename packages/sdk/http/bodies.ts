@@ -6,7 +6,6 @@ export type Bytes = Uint8Array<ArrayBuffer>;
 
 const STREAMED = /^(text\/event-stream|application\/(x-ndjson|jsonl|json-seq)|multipart\/x-mixed-replace)\b/i;
 
-/** Whether a response is streamed and must not be buffered. */
 export function isStream({ headers }: Pick<Response, "headers">): boolean {
   // Hono's streamText and streamSSE set this header to chunked.
   return STREAMED.test(headers.get("content-type") ?? "") || headers.has("transfer-encoding");

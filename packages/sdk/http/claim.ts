@@ -2,9 +2,7 @@ import type { OnceRun } from "../once/outcome.ts";
 import { freesKey, type Remember } from "./remember.ts";
 import type { IdempotentRun } from "./run.ts";
 
-/** One wrapper's claim on a key for one request. */
 export interface Claim {
-  /** Identifies the wrapper. */
   readonly wrapper: object;
   /** The function that identified the caller, or `undefined` for the Authorization header. */
   readonly scope: unknown;
@@ -14,7 +12,6 @@ export interface Claim {
   readonly name: string;
   /** The `remember` functions of this wrapper and its outer wrappers. */
   readonly remembers: readonly Remember[];
-  /** The enclosing wrapper's hold. */
   readonly outer: Hold | undefined;
 }
 
@@ -35,7 +32,6 @@ export interface Hold extends Claim {
   ending?: "used" | "reusable";
 }
 
-/** The key is kept if any wrapper would store the response. */
 export function strictestOf(remembers: readonly Remember[]): { readonly remember: Remember } {
   return { remember: (response) => remembers.some((remember) => !freesKey(response, { remember })) };
 }

@@ -41,7 +41,6 @@ function checkCommit(hold: Hold): void {
     );
 }
 
-/** Whether to store this handler response. */
 export function remembers(hold: Hold, response: Response): boolean {
   return hold.isCommitted ?? strictestOf([...hold.remembers, ...hold.joined]).remember(response);
 }
@@ -65,11 +64,7 @@ function keptOf({ isCommitted, isSuperseded, run }: Hold, verdict: StoredOutcome
   return isSuperseded ? withheld(verdict) : verdict;
 }
 
-/**
- * Adds the fingerprint to the response, which lets a corrected request reuse the key. If reuse must be prevented,
- * leaves the fingerprint out. Every Holdfast version rejects a corrected request when the stored response has no
- * fingerprint.
- */
+/** Every Holdfast version rejects a corrected request when the stored response has no fingerprint. */
 function toStored(
   { mayHaveWorked, ...response }: Kept,
   { isCommitted }: Hold,

@@ -29,7 +29,6 @@ export interface ConnectionOptions<Args extends readonly unknown[]> {
   readonly waitUntil?: WaitUntil;
 }
 
-/** Values the platform passed with a request. */
 export interface Platform {
   readonly env?: object | undefined;
   readonly waitUntil?: WaitUntil | undefined;

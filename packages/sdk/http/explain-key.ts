@@ -33,7 +33,6 @@ export interface ReadableResult {
 const CUT_OFF =
   'The request was interrupted, so its effects are unknown. A retry gets status 409 unless the "remember" option allows a rerun.';
 
-/** Describes a key, or returns `undefined` if it's free. */
 export async function explainKey(
   commands: Pick<CronCommands, "look">,
   key: string,

@@ -3,9 +3,8 @@ import { cloneOf } from "../runs/results/clone.ts";
 import { isResponse } from "../runs/results/response-rule.ts";
 
 /**
- * If `fetch` decompressed the response, returns a copy without the headers that no longer apply. Otherwise, returns the
- * original. An unnecessary copy would be harmful on Deno, which corrects those headers itself, but only on the original
- * response.
+ * If `fetch` decompressed the response, returns a copy without the headers that no longer apply. An unnecessary copy
+ * would be harmful on Deno, which corrects those headers itself, but only on the original response.
  */
 export async function correctEncoding(response: Response, stop: AbortSignal): Promise<Response> {
   if (!isResponse(response) || !mayBeDecoded(response)) return response;

@@ -1,7 +1,6 @@
 import { digest } from "./digest.ts";
 import type { RequestBody, RequestHead } from "./request.ts";
 
-/** Hashes used to recognize a retry. */
 export interface Fingerprints {
   /** Hashes of the request as sent, which all versions compare. The first is stored with the key. */
   readonly exact: readonly string[];

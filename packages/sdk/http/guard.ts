@@ -17,7 +17,6 @@ import { type IdempotentRun, idempotentRun } from "./run.ts";
 // Framework-independent implementation of the Idempotency-Key header (draft-ietf-httpapi-idempotency-key-header). This
 // file identifies a request, and handle-once.ts runs it. Adapters only describe the request and start the handler.
 
-/** An adapter's description of a request. */
 export interface Exchange<Args> extends Handler {
   /** The handler's arguments, passed to option callbacks. */
   readonly args: Args;
@@ -60,8 +59,8 @@ export function createGuard<Args extends readonly unknown[]>(
 
   async function hasBody({ request, readBody }: Exchange<Args>): Promise<boolean> {
     if (declaresBody(request)) return true;
-    // Read the body to be sure. In HTTP/2, a body can arrive without a header that announces it. `request.body` isn't
-    // enough either, because some servers give preflight requests an empty body.
+    // In HTTP/2, a body can arrive without a header that announces it. `request.body` isn't enough either, because some
+    // servers give preflight requests an empty body.
     return Boolean(request.body) && (await readBody(bodyLimits)).bytes.length > 0;
   }
 
@@ -94,8 +93,8 @@ export function createGuard<Args extends readonly unknown[]>(
   }
 
   /**
-   * Finds the request's key and caller. A nested wrapper inherits the outer key unless its own `key` function returns
-   * one. It inherits the outer caller if there's no `scope` and no Authorization header.
+   * A nested wrapper inherits the outer key unless its own `key` function returns one. It inherits the outer caller if
+   * there's no `scope` and no Authorization header.
    */
   async function identify(exchange: Exchange<Args>, outer: Hold | undefined) {
     const { request, args } = exchange;

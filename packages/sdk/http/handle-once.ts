@@ -22,15 +22,12 @@ import { briefly, withTimeout } from "./time-limit.ts";
 
 export interface Handler {
   readonly request: RequestHead;
-  /**
-   * Whether the request already has a response. If it has one before the handler starts, an upstream timeout sent it.
-   */
+  /** If the request has a response before the handler starts, an upstream timeout sent it. */
   isAnswered?(): boolean;
   /** Called at most once, and only if the key is free. */
   start(run: IdempotentRun, rules: StoreRules, hold: Hold): Work;
 }
 
-/** A started handler. */
 export interface Work {
   /** Resolves to what to store for the key. Never rejects, because an error would release the key. */
   readonly verdict: Promise<StoredOutcome>;

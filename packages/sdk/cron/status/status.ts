@@ -51,10 +51,7 @@ export function jobStatus(history: JobHistory & { readonly job: string }): JobSt
   };
 }
 
-/**
- * Returns the state of the latest run scheduled for `dueAt` or later, or `missed` if there's none. The job's latest run
- * isn't enough, because it may be a rerun of an earlier scheduled time.
- */
+/** The job's latest run isn't enough, because it may be a rerun of an earlier scheduled time. */
 function stateOfDueTime({ runs, now }: JobHistory, dueAt: number): JobStatus["state"] {
   const run = runs.find((one) => hasStarted(one) && runTime(one) >= dueAt && isCredible(one, now));
   return run ? readState(run, now) : "missed";
@@ -101,7 +98,7 @@ function findMetUntil({ runs, lastSucceededAt, succeededUntil, now }: JobHistory
   return Math.max(recorded, ...listed.map(runTime));
 }
 
-/** Returns the job's error, or `null` if it isn't failing. Used by status, the dashboard, metrics, and alerts. */
+/** Returns the job's error, or `null` if it isn't failing. */
 function findError({ runs, lastSucceededAt, lastFailedAt, lastError, now }: JobHistory): string | null {
   const succeededAt = lastSucceededAt ?? 0;
   const isRecorded = (lastFailedAt ?? 0) > succeededAt;

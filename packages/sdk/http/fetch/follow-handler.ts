@@ -7,11 +7,7 @@ import { freesKey, type StoredOutcome, type StoreRules, storedOutcomeAfterCutOff
 import { readResponse, withheld } from "../stored-response.ts";
 import { afterCollecting } from "../time-limit.ts";
 
-/**
- * Determines what to store for a started handler.
- *
- * @param isInner - Whether the returned or thrown value came from an inner wrapper.
- */
+/** @param isInner - Whether the returned or thrown value came from an inner wrapper. */
 export function followHandler(
   result: Promise<Response>,
   rules: StoreRules,
@@ -60,8 +56,8 @@ function copyUnlessStream(response: Response): Response {
 }
 
 /**
- * Converts the handler's return value to a response. Remix and React Router actions can return plain data, which is
- * stored as JSON so that the finished work doesn't run again.
+ * Remix and React Router actions can return plain data, which is stored as JSON so that the finished work doesn't run
+ * again.
  */
 function responseForReturned(returned: unknown): Response | undefined {
   if (returned === undefined || isResponse(returned)) return returned;
@@ -77,10 +73,7 @@ function responseForData(value: unknown): Response | undefined {
 /** Next's `unauthorized()` and `forbidden()`. */
 const NEXT_HTTP_ERROR = /^NEXT_HTTP_ERROR_FALLBACK;(\d+)$/;
 
-/**
- * Some frameworks let a handler respond by throwing. Returns the response for such a thrown value, or `undefined` for
- * any other error.
- */
+/** Some frameworks let a handler respond by throwing. */
 function responseForThrown(thrown: unknown): Response | undefined {
   // A response with a URL came from `fetch`. A handler that throws one is reporting that its own request failed, not
   // responding.

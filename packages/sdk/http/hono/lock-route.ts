@@ -150,8 +150,8 @@ async function handleUnderLock(c: Context, next: Next, { lease, release, timeout
     throw refusalBeforeHandler(problemFor(error, "held"));
   }
   const { answeredEarly, ended, returned } = handling;
-  // Used when the handler's response isn't sent under the lock. Releases the lock when the work ends. If there's no way
-  // to tell when it ends, the lock is held for `maxHoldMs`.
+  // Used when the handler's response isn't sent under the lock. If there's no way to tell when the work ends, the lock
+  // is held for `maxHoldMs`.
   async function releaseAfterUnsent(): Promise<void> {
     const { mayStillRun, isResponseHidden, ownResponse } = await ended;
     if (mayStillRun || isResponseHidden) return;

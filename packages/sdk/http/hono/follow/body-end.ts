@@ -43,7 +43,6 @@ export function watchEnd(body: Body): Body {
   });
 }
 
-/** Whether the body is locked, consumed, or canceled. */
 export function isTaken({ body, bodyUsed }: Response): boolean {
   return bodyUsed || body?.locked === true;
 }

@@ -71,8 +71,8 @@ export function copyErrorResponse(response: Response): Response {
 }
 
 /**
- * Sets `c.res` to the copy, without the encoding headers that `partsToCopy` removed. They have to be deleted again
- * because Hono merges the previous response's headers into the new one.
+ * The encoding headers that `partsToCopy` removed have to be deleted again because Hono merges the previous response's
+ * headers into the new one.
  */
 export function replaceWithCopy(c: Context, copy: Response): void {
   const removed = ENCODING_HEADERS.filter((name) => !copy.headers.has(name));

@@ -20,7 +20,6 @@ export interface Handling {
   readonly returned: Promise<void>;
   /** Resolves if `next()` settles while work is still running, meaning intermediate middleware responded early. */
   readonly answeredEarly: Promise<void>;
-  /** Resolves when all work has finished. */
   readonly ended: Promise<HandlingEnd>;
 }
 
@@ -47,7 +46,6 @@ export interface HandlingEnd {
   readonly isResponseHidden: boolean;
 }
 
-/** Calls `next` and tracks downstream steps to completion. */
 export function startHandling(c: Context, next: Next): Handling {
   const ended = withResolvers<HandlingEnd>();
   const answeredEarly = withResolvers();
@@ -71,8 +69,7 @@ export function startHandling(c: Context, next: Next): Handling {
     openCalls++;
     return () => {
       if (run?.thrown) errorsBehind.add(run.thrown.error);
-      // The request has no response yet, so an error in `c.error` can't be one that replaced a response. Add it to the
-      // errors that `isReplaced` ignores.
+      // The request has no response yet, so an error in `c.error` can't be one that replaced a response.
       else if (run && !c.finalized) errorsBehind.add(c.error);
       closeCall();
     };
@@ -83,7 +80,7 @@ export function startHandling(c: Context, next: Next): Handling {
     // Also check `cause`, because Hono 5 wraps thrown values that aren't Errors.
     if (errorsBehind.has(c.error) || errorsBehind.has(c.error?.cause ?? c.error)) return false;
     // An unfamiliar error doesn't prove that the response was replaced, because a step may have assigned `c.error`
-    // itself. So also check that the response changed.
+    // itself.
     return c.finalized && !(response && isSameResponse(response, c.res));
   }
 

@@ -30,7 +30,6 @@ export function readHeaders(c: Context): Headers {
   return new Headers(c.newResponse(null, 200).headers);
 }
 
-/** Runs a step so its response doesn't inherit headers from a timeout that responded in the meantime. */
 export async function runWithOwnHeaders(
   c: Context,
   run: (next: Next) => unknown,
@@ -76,8 +75,8 @@ function followHeaderCalls(c: Context, work: Work): void {
     const isLate = c.finalized || c.error !== errorBefore;
     if (isLate) work.lateCalls.push(args);
     else setHeader(work.early, ...args);
-    // If the body of `c.res` is taken, set the header directly. `c.header()` would copy the response, and copying
-    // throws while the response is being sent. In Hono 4.13.0 and earlier, it also throws afterward.
+    // `c.header()` would copy the response, and copying throws while the response is being sent. In Hono 4.13.0 and
+    // earlier, it also throws afterward.
     if (c.finalized && isTaken(c.res)) setHeader(c.res.headers, ...args);
     else header(...args);
   });

@@ -9,12 +9,10 @@ import { recordMountedResponse, type StepRun } from "./step-run.ts";
 
 const viewed = new WeakMap<object, Context>();
 
-/** Returns the underlying context, even when given a view. */
 export function realContext<C extends object>(c: C): C {
   return (viewed.get(c) as C | undefined) ?? c;
 }
 
-/** Calls Hono's wrapper and records the step's outcome in `run`. */
 export async function runMounted(
   c: Context,
   wrapper: (c: Context, next: Next) => unknown,

@@ -5,8 +5,8 @@ import type { RouterRoute } from "hono/types";
 export type RouterEntry = [call: (c: Context, next: Next) => unknown, route: RouterRoute];
 
 /**
- * Returns the router's entries that match the request. The helpers in `hono/route` won't work here. They return copies
- * of the entries, and they find the match through a symbol that's different in each installed copy of Hono.
+ * The helpers in `hono/route` won't work here. They return copies of the entries, and they find the match through a
+ * symbol that's different in each installed copy of Hono.
  */
 export function matchedEntries({ req }: Context): readonly RouterEntry[] {
   const request = req as unknown as Record<symbol, unknown>;

@@ -9,7 +9,6 @@ export interface Step {
   readonly isLast: boolean;
 }
 
-/** The state of a step that has started. */
 export interface StepRun extends Step {
   /** Whether the step combines the handler with other steps, as `every()` does. */
   isCombined: boolean;
@@ -37,7 +36,6 @@ export function beginRun(c: Context, step: Step): StepRun {
 export function recordEnd(c: Context, run: StepRun, result: unknown, errorBefore: unknown): void {
   if (result) {
     const response = result as Response;
-    // The step is late if the request already has a response, unless the step set that same response itself.
     run.isLate = c.finalized && !isSameResponse(response, c.res);
     recordResponse(c, run, response, hasErrorWithoutResponse(c));
   } else if (c.finalized && c.error === errorBefore) {
@@ -48,18 +46,15 @@ export function recordEnd(c: Context, run: StepRun, result: unknown, errorBefore
   }
 }
 
-/**
- * Records the response of a step in a mounted app. Such a step handles its own errors, so the response may be an error
- * response.
- */
+/** A step in a mounted app handles its own errors, so the response may be an error response. */
 export function recordMountedResponse(c: Context, run: StepRun, response: Response): void {
   recordResponse(c, run, response, !run.thrown && hasErrorWithoutResponse(c));
   if (run.thrown) recordFailure(c, run, describeError(run.thrown.error));
 }
 
 /**
- * Records a step's error. The failure status comes from the error itself. `onError` doesn't know what the handler did,
- * so the status it chooses must never release the key.
+ * The failure status comes from the error itself. `onError` doesn't know what the handler did, so the status it chooses
+ * must never release the key.
  */
 export function recordError(c: Context, run: StepRun, error: unknown): void {
   run.thrown = { error };
@@ -92,8 +87,8 @@ function recordFailure(c: Context, run: StepRun, { status, headers }: Head): voi
 }
 
 /**
- * Returns the status and headers for a thrown error. Only an `HTTPException` counts as the step's own response. Any
- * other error becomes a 500 without headers, because a Retry-After set before the error may have been meant for a 202.
+ * Only an `HTTPException` counts as the step's own response. Any other error becomes a 500 without headers, because a
+ * Retry-After set before the error may have been meant for a 202.
  */
 function describeError(error: unknown, headers = new Headers()): Head {
   if (!isHttpException(error)) return { status: 500, headers: new Headers() };

@@ -23,8 +23,6 @@ const wrapped = new WeakSet<RouterEntry>();
 const observers = new WeakMap<Context, readonly StepObserver[]>();
 
 /**
- * Reports this request's remaining steps to the observer.
- *
  * @returns the current step's run.
  * @throws HoldfastError `invalid-argument` if this Hono version stores its steps differently.
  */
@@ -61,8 +59,7 @@ async function runStep(c: Context, [call, { handler }]: RouterEntry, next: Next)
   }
 
   return observed(async () => {
-    // Observe the `next` call too. If the next step throws, that call stays pending until `onError` has handled the
-    // error.
+    // If the next step throws, the `next` call stays pending until `onError` has handled the error.
     const result = await runWithOwnHeaders(c, callStep, () => observed(next)).catch((error: unknown) => {
       recordError(c, run, error);
       throw error;
