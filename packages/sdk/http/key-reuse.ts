@@ -5,7 +5,7 @@ import { asksForCorrection } from "../runs/results/response-rule.ts";
 import type { StoredResponse } from "./stored-response.ts";
 
 // Handles a key reused with a different request. That's a client error, unless the stored response (such as a 400)
-// asked the client to correct its request. The extra steps here run only when a key is reused this way.
+// asked the client to correct its request.
 
 type Stored = StoredResponse | undefined;
 
@@ -43,7 +43,7 @@ export async function recallOrFree(
   return undefined;
 }
 
-/** Whether `once` has `peek` and `forget`. The `once` option may return a custom function that lacks them. */
+/** The `once` option may return a custom function that lacks `peek` and `forget`. */
 function hasRecords(once: OnceCall): once is Once {
   return "peek" in once && "forget" in once;
 }
@@ -53,7 +53,6 @@ async function remembered(once: Once, name: string): Promise<Stored> {
   return known.state === "remembered" ? known.result : undefined;
 }
 
-/** Whether a corrected request can reuse this response's key. */
 export function isCorrectable(stored: Stored): stored is StoredResponse {
   // The fingerprint is left out when work may have been done. It's also missing from responses stored by legacy builds,
   // which didn't record whether a redirect was thrown.

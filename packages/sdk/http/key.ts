@@ -11,8 +11,7 @@ const STRING = /^"((?:[^"\\]|\\["\\])*)"(?: *;.*)?$/;
 const LONGEST = 255;
 
 /**
- * Parses the header, quoted or not. Most clients send keys unquoted and build them from arbitrary text, such as
- * `order #7 of ann@example.com`.
+ * Most clients send keys unquoted and build them from arbitrary text, such as `order #7 of ann@example.com`.
  *
  * @throws Problem 400 unless the header is a single key of 1 to 255 characters.
  */
@@ -63,11 +62,7 @@ export function callerByAuthorization(headers: Pick<Headers, "get">): string {
 /** Scope results that mean there's no caller. Untyped code might return `isSignedIn && user.id` or `Number(header)`. */
 const NO_CALLER: readonly unknown[] = [undefined, null, "", false, Number.NaN];
 
-/**
- * Validates the `scope` option's result.
- *
- * @throws Problem 401 if there's no caller, because such requests would get each other's responses.
- */
+/** @throws Problem 401 if there's no caller, because such requests would get each other's responses. */
 export function checkCaller(caller: unknown): string | number {
   if (typeof caller === "bigint") return String(caller);
   if (typeof caller === "number" && Number.isFinite(caller)) return caller;

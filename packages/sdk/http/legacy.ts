@@ -6,6 +6,5 @@ import type { StoredResponse } from "./stored-response.ts";
 
 type LegacyResponse = StoredResponse & { readonly request?: string };
 
-/** Whether build 9f9c896a stored this response for a request that matches none of these fingerprints. */
 export const isLegacyMismatch = (stored: LegacyResponse | undefined, fingerprints: Fingerprints): boolean =>
   stored?.request !== undefined && !fingerprints.exact.includes(stored.request);

@@ -39,8 +39,8 @@ export async function join(
 }
 
 /**
- * Returns the `once` key for a wrapper. Nested wrappers with the same idempotency key get different `once` keys.
- * Otherwise, their keys could collide: two `scope` functions may use the same string to mean different callers.
+ * Nested wrappers with the same idempotency key get different `once` keys. Otherwise, their keys could collide: two
+ * `scope` functions may use the same string to mean different callers.
  */
 export function nameFor(hash: string, key: string, outer: Hold | undefined): string {
   const depth = withOuter(outer).filter((each) => each.key === key).length;
@@ -62,10 +62,7 @@ export function hasSibling({ outer }: Claim, request: RequestHead): boolean {
 
 const responses = /* @__PURE__ */ new WeakMap<object, { wrapper: object; request: RequestHead }>();
 
-/**
- * Identifies a response by its body, if it has one. Middleware that adds a header creates a new response but keeps the
- * same body.
- */
+/** Middleware that adds a header creates a new response but keeps the same body. */
 function coreOf(answer: unknown): object {
   return Object(isResponse(answer) ? (answer.body ?? answer) : answer);
 }

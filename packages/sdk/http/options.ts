@@ -106,7 +106,6 @@ export interface IdempotentOptions<Args extends readonly unknown[], KeyArgs exte
   readonly once?: (...args: Args) => OnceCall;
 }
 
-/** Options with defaults applied. */
 export interface CheckedOptions extends StoreRules {
   readonly required: boolean;
   readonly compareBody: boolean;

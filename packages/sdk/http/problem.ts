@@ -61,7 +61,6 @@ export class Problem extends Error {
     return PROBLEMS[this.code][0];
   }
 
-  /** Returns a copy with a documentation link. */
   describedBy(documentation: string | undefined, { hasOwnKey = false } = this.extras): Problem {
     const links = documentation
       ? {
@@ -90,11 +89,7 @@ export class Problem extends Error {
   }
 }
 
-/**
- * Converts a lock or store error to a `Problem`. Returns other errors unchanged.
- *
- * @param busy - The code to use if another request holds the lock.
- */
+/** @param busy - The code to use if another request holds the lock. */
 export function problemFor(error: unknown, busy: "in-progress" | "held"): unknown {
   if (error instanceof LockTimeoutError) {
     const retryAfterS = Math.min(Math.max(Math.ceil(error.freeInMs / 1000), MIN_PAUSE_S), MAX_PAUSE_S);

@@ -2,7 +2,7 @@ import { invalid } from "../core/errors.ts";
 import { digest } from "./digest.ts";
 import { parseIdempotencyKey } from "./key.ts";
 
-/** Hashes the caller and key. Only the hash is stored, because `caller` may contain a bearer token. */
+/** Only the hash is stored, because `caller` may contain a bearer token. */
 export function hashRequest(caller: string | number, key: string): Promise<string> {
   return digest([caller, key]);
 }

@@ -13,7 +13,7 @@ export interface RequestHead {
   readonly signal: AbortSignal;
 }
 
-/** A request body. Multipart forms also include their fields, because the bytes differ on each retry. */
+/** Multipart forms also include their fields, because the bytes differ on each retry. */
 export interface RequestBody {
   readonly bytes: Bytes;
   readonly fields?: readonly unknown[];
@@ -35,7 +35,6 @@ export function isMultipart({ headers }: RequestHead): boolean {
   return /^multipart\/form-data\b/i.test(headers.get("content-type") ?? "");
 }
 
-/** Includes the parsed fields for multipart forms. */
 export async function describeBody(request: RequestHead, bytes: Bytes): Promise<RequestBody> {
   if (!isMultipart(request)) return { bytes };
   const headers = { "content-type": request.headers.get("content-type") ?? "" };

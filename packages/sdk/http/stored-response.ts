@@ -37,7 +37,6 @@ export function maxStoredLength(maxAnswerBytes: number): number {
   return Math.ceil(maxAnswerBytes / 3) * 4 + MAX_HEADERS_LENGTH + MAX_FIELDS_LENGTH;
 }
 
-/** Controls which parts of a response are stored. */
 export interface StoredParts {
   readonly maxAnswerBytes: number;
   /** Headers set by upstream middleware, such as a request ID. The middleware sets them again on replay. */
@@ -45,7 +44,7 @@ export interface StoredParts {
 }
 
 /**
- * Reads a response. Send the client `unread` instead of the original, even if it's a stream or too large to store.
+ * Send the client `unread` instead of the original response, even if it's a stream or too large to store.
  *
  * @param watch - Receives the body if it will be read, and returns the stream to read instead.
  */

@@ -35,7 +35,7 @@ export const STATE_DESCRIPTIONS: Readonly<Record<KeyReport["state"], string>> = 
     "The latest call was interrupted, so its effects are unknown. The next once() call will run. By default, idempotent() rejects a retry.",
 };
 
-/** Returns `undefined` for a free key. The result is only fetched when requested. */
+/** Returns `undefined` for a free key. */
 export async function inspectKey(
   commands: Pick<CronCommands, "look">,
   key: string,
@@ -59,14 +59,12 @@ export async function inspectKey(
   };
 }
 
-/** Returns the key for a `once` lock name, or `undefined` for other names. */
 export function keyOfLock(name: string): string | undefined {
   const prefix = taskLock({ once: "" });
   const key = name.slice(prefix.length);
   return name.startsWith(prefix) && canBeKey(key) ? key : undefined;
 }
 
-/** Returns the keys a user might mean by `name`: the name itself and, if it's a `once` lock name, that lock's key. */
 export function candidateKeys(name: string): string[] {
   return [name, keyOfLock(name) ?? ""].filter(canBeKey);
 }
@@ -75,7 +73,7 @@ export function canBeKey(text: string): boolean {
   return text !== "" && text.length <= TASK_LIMITS.keyLength;
 }
 
-/** The result of `forgetKey`. Only `forgotten` clears the key. `changed` means it ran again after the given attempt. */
+/** Only `forgotten` clears the key. `changed` means it ran again after the given attempt. */
 export type ForgetResult = "forgotten" | "free" | "running" | "changed";
 
 export const NOT_FORGOTTEN: Readonly<Record<Exclude<ForgetResult, "forgotten">, string>> = {

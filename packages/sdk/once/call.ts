@@ -12,7 +12,6 @@ import { runOnce } from "./run.ts";
 import { decode } from "./stored-result.ts";
 import type { Wait } from "./wait.ts";
 
-/** Runs one `once` call: tries to start, waits while another call runs, then runs or returns that call's result. */
 export async function callOnce<T>(
   context: TaskContext,
   plan: OncePlan<T>,

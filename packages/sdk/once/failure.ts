@@ -22,7 +22,6 @@ export function serializeError(error: unknown): string | null {
   }
 }
 
-/** Serializes a failure response, or only its status if the response can't be stored. */
 export function serializeResponse(response: Response, { json, types }: StoredResult): string | null {
   return json === null
     ? serializeError(response)
@@ -39,7 +38,6 @@ function pickFields(error: unknown): Record<string, string | number> {
   return fields;
 }
 
-/** Returns a copy of the attempt's thrown error or failure response. */
 export function recreateFailure({ error, details: json }: Failed): Error | Response {
   const details = (decodeResult(json) ?? {}) as Details;
   if (details.response) return decodeResult(details.response.json, details.response.types) as Response;

@@ -24,7 +24,6 @@ export class Refusal extends HTTPException {
   }
 }
 
-/** Converts a `Problem` to an error Hono can render. Other errors pass through unchanged. */
 export function asRefusal(error: unknown): unknown {
   return error instanceof Problem ? new Refusal(error.code, error.message, error.extras) : error;
 }

@@ -4,7 +4,7 @@ import type { Bytes } from "../bodies.ts";
 import { type BodyLimits, bodyTooLarge, describeBody, fieldsOf, type RequestBody } from "../request.ts";
 import { takeBody } from "./take-body.ts";
 
-/** Reads the body. Later handlers can read it again. */
+/** Later handlers can read the body again. */
 export async function readBody(c: Context, limits: BodyLimits): Promise<RequestBody> {
   const { formData, arrayBuffer, text } = c.req.bodyCache;
   // If Hono cached only the parsed form, use its fields. Asking for bytes would make Hono encode the form again, with a

@@ -5,7 +5,6 @@ import { withResolvers } from "../../runs/with-resolvers.ts";
 // handler, but 5.12.10 never does.
 
 export interface AwaitedReply {
-  /** Wraps the arguments to the reply's `then`. */
   watch(callbacks: readonly unknown[]): unknown[];
   /** Resolves if the handler is still waiting after its response closes, meaning it will never resume. */
   readonly stranded: Promise<void>;

@@ -45,7 +45,6 @@ export interface NodeWork extends Work {
   release(): void;
 }
 
-/** Calls the handler and determines what to store for the key. */
 export function followHandler<Given extends object>(
   { request, response: target, given, callHandler, hasTimedOut }: NodeCall<Given>,
   output: Output,
@@ -78,16 +77,15 @@ export function followHandler<Given extends object>(
   }
 
   function passOn(error: unknown, next: () => void): void {
-    // Check whether code other than the handler changed the status. An upstream timeout can set a status and stop the
-    // handler before sending its own response, so the error may have come from that timeout.
+    // An upstream timeout can set a status and stop the handler before sending its own response, so the error may have
+    // come from that timeout.
     const isOvertaken = target.statusCode !== statusBefore && !ownStatuses.has(target.statusCode);
     if (!target.headersSent && !(error && isOvertaken)) passedOn = { error };
     if (error) {
       lastAct.note(meaningOf(error).status);
       recording.fail();
     }
-    // If the end of the response is being delayed, delay `next` too. Express closes the connection when it gets an
-    // error after a response.
+    // Express closes the connection when it gets an error after a response.
     recording.afterEnd(next);
   }
 
@@ -145,7 +143,7 @@ export function followHandler<Given extends object>(
     if (passedOn?.error) return false;
     const isTimeoutStatus = TIMEOUT_STATUSES.includes(status);
     // After `next()`, downstream code writes the response. It doesn't use the proxy from `watchStatus`, so there's no
-    // record of who set the status. Judge by the status alone.
+    // record of who set the status.
     if (passedOn) return isTimeoutStatus || (isFreeing && mayBeTimeout(status));
     if (ownStatuses.has(status)) return false;
     // A 500 may have come from an upstream timeout only if the handler is still running. Once the handler has finished,

@@ -18,10 +18,8 @@ export type NodeOptions<Handler extends NodeHandler> = IdempotentOptions<
   [request: Parameters<Handler>[0], response: Parameters<Handler>[1]]
 >;
 
-/** A request in a framework built on Node's HTTP server. */
 export interface NodeExchange<Args extends readonly [ParsedRequest, object]>
   extends Omit<NodeCall<Args[1]>, "given"> {
-  /** The framework's request and response. */
   readonly args: Args;
   /** Headers set before the handler runs. */
   readonly headers: OutgoingHttpHeaders;

@@ -73,7 +73,7 @@ export function keepOpen(target: ServerResponse, onCallerGone: () => void): Kept
 }
 
 /**
- * Makes the response look open. Returns an undo function.
+ * Returns an undo function.
  *
  * @param onAsk - Called when any code checks whether the response is closed.
  */

@@ -13,7 +13,6 @@ export function overlay(target: object, members: object): () => void {
   };
 }
 
-/** Returns a detached response with the same status and headers. */
 export function spareOf(target: ServerResponse): ServerResponse {
   const spare = new ServerResponse(target.req);
   spare.statusCode = target.statusCode;
@@ -21,7 +20,6 @@ export function spareOf(target: ServerResponse): ServerResponse {
   return spare;
 }
 
-/** Returns the headers, except HTTP/2 pseudo-headers. */
 export function headersOf(target: ServerResponse) {
   return Object.entries(target.getHeaders()).flatMap(([name, value]) =>
     value === undefined || name.startsWith(":") ? [] : [[name, value] as const],

@@ -5,8 +5,6 @@ import type { ServerResponse } from "node:http";
 // through that proxy counts as the handler's.
 
 /**
- * Returns the proxy for the handler.
- *
  * @param given - The framework's response: `target`, or an object that contains it.
  * @param onStatus - Called when the handler sets a status, and again when it ends the response.
  * @param onAwait - Called when the handler returns or awaits Fastify's reply, which settles only once it's sent.

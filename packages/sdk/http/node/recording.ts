@@ -56,8 +56,6 @@ export function record(
   let heldCalls: (() => void)[] | undefined;
 
   /**
-   * Records one write to the response.
-   *
    * @param head - The status and headers, read before the write is forwarded. Upstream middleware changes them during
    * the write, and will make the same changes again on replay.
    */
@@ -73,7 +71,6 @@ export function record(
   }
   const headIfFirst = (args?: unknown[]) => (hasBegun ? undefined : readHead(target, args));
 
-  /** Marks the recording as interrupted, unless the response has ended. */
   function cutOff(): void {
     begun.resolve(undefined);
     copy?.error(new Error("the response was interrupted."));
@@ -135,8 +132,7 @@ export function record(
     return target;
   }
 
-  // If a piped source closes early and the client has disconnected, no error handler will complete the response. Mark
-  // the recording as interrupted.
+  // If a piped source closes early and the client has disconnected, no error handler will complete the response.
   target.on("pipe", (source: Readable) =>
     source.once("close", () => source.readableEnded === false && callerGone.promise.then(cutOff)),
   );

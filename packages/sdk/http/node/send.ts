@@ -4,7 +4,6 @@ import { overlay, showSpare, spareOf } from "./overlay.ts";
 /** The methods that all response output passes through. Middleware may also override them on the response object. */
 export type Output = Record<"writeHead" | "write" | "end", (...args: unknown[]) => unknown>;
 
-/** Captures the response's current methods. */
 export function outputOf(target: ServerResponse): Output {
   const { writeHead, write, end } = target as unknown as Output;
   return { writeHead: writeHead.bind(target), write: write.bind(target), end: end.bind(target) };

@@ -46,10 +46,8 @@ export type OnceFinishRequest = Pick<
   "task" | "state" | "result" | "resultTypes" | "remembered" | "error" | "keepForMs"
 > & { readonly attempt: number; readonly endedAt: number };
 
-/** The `once` commands that piggyback on acquiring and releasing the lock. */
 export type OnceCommands = CombinedCommands<OnceCallId, OnceBeginRequest, OnceBeginReply, OnceFinishRequest>;
 
-/** A store that implements these commands itself. */
 export interface OnceStore extends Store {
   onceCommands(store: Store, namespace: string): OnceCommands;
 }
