@@ -2,11 +2,7 @@ import { newerFormatError } from "../runs/commands/replies.ts";
 import type { TaskRecord } from "../runs/commands/task-commands.ts";
 import type { OnceState } from "./outcome.ts";
 
-/**
- * Maps a key's record to the state its next call will see.
- *
- * @throws HoldfastError `refused` if a newer version wrote the record.
- */
+/** @throws HoldfastError `refused` if a newer version wrote the record. */
 export function stateOf({ state, error }: TaskRecord): OnceState["state"] {
   switch (state) {
     case "succeeded":

@@ -28,7 +28,6 @@ export class FailedThrow extends Error {
   }
 }
 
-/** Returns the thrown value, wrapped in `FailedThrow` if it's a 404 that `remember` declines. */
 export function classifyThrown(thrown: unknown, remember: Remember | undefined): unknown {
   const stored = remember && asThrownSuccess(thrown)?.stored;
   if (!stored) return thrown;

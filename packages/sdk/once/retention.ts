@@ -8,7 +8,6 @@ export interface Retention {
   readonly mistake?: HoldfastError;
 }
 
-/** The validated `keepForMs` option. */
 export interface RetentionRule<T> {
   of(result: T): Retention;
   /** How long to keep a thrown redirect or 404. */

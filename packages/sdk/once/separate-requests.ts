@@ -41,7 +41,7 @@ export function startSeparately(context: TaskContext, plan: OncePlan): TryStart 
   async function beginWithLease(lease: Lease, awaitedAttempt: number): Promise<Start> {
     let start: Start | undefined;
     try {
-      // Read the record again. The awaited attempt may have finished and released the lock just after the last read.
+      // The awaited attempt may have finished and released the lock just after the last read.
       const shared = awaitedAttempt > 0 ? findShared(plan, await readRecord(), awaitedAttempt) : undefined;
       if (shared) return shared;
       const reply = await requests.begin(lease, 1, false);

@@ -42,11 +42,7 @@ export type Decoded<T> =
   | { readonly result: T; readonly resultDropped?: string }
   | { readonly thrown: StoredThrow };
 
-/**
- * Decodes a stored success.
- *
- * @throws HoldfastError `unavailable` if the result can't be decoded, which means something else wrote the record.
- */
+/** @throws HoldfastError `unavailable` if the result can't be decoded, which means something else wrote the record. */
 export function decode<T>({ result, resultTypes, remembered }: Succeeded): Decoded<T> {
   if (resultTypes === THROWN) return { thrown: decodeResult(result) as StoredThrow };
   if (!remembered && resultTypes === undefined)

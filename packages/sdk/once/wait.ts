@@ -11,7 +11,6 @@ import type { Busy } from "./requests.ts";
 // Calls waiting on a key don't queue for its lock, because they all want the result at the same time. They subscribe to
 // the key's channel, which announces the end of each attempt. They also poll, because a crash isn't announced.
 
-/** Manages the delays between one call's tries. */
 export interface Wait {
   /**
    * Resolves when it's worth trying again.
@@ -36,10 +35,7 @@ const POLLING = { firstMs: 50, factor: 1.5, maxMs: 800 };
  */
 const LISTENING = { firstMs: 1000, factor: 2, maxMs: 5000 };
 
-/**
- * Returns a function that creates a `Wait` for each call. `requestsPerTry` is the number of requests that each try
- * counts toward `maxRequests`.
- */
+/** `requestsPerTry` is the number of requests that each try counts toward `maxRequests`. */
 export function createWaits(
   clock: Clock,
   subscribe: Subscribe | undefined,
@@ -73,9 +69,9 @@ function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: nu
   }
 
   /**
-   * Waits up to `ms` for a notification. Each failed attempt notifies all waiters, but only one of them runs next. If
-   * the attempts kept failing, each waiter would send one request for every other waiter. To limit that, notifications
-   * after the first are throttled to the polling rate.
+   * Each failed attempt notifies all waiters, but only one of them runs next. If the attempts kept failing, each waiter
+   * would send one request for every other waiter. To limit that, notifications after the first are throttled to the
+   * polling rate.
    */
   async function awaitNotification(inbox: Listener["inbox"], ms: number): Promise<void> {
     const throttleMs = notifications === 0 ? 0 : Math.min(backoffMs(POLLING, notifications - 1), ms);
@@ -110,8 +106,7 @@ function createWait(clock: Clock, streams: Streams, plan: OncePlan, maxTries: nu
         await raceTimeout(clock, Math.min(graceMs, remainingMs()), wakeUps.ready(), signal);
         graceMs = 0;
       }
-      // If the stream opened after the latest try, the attempt may have ended in between without a notification. Try
-      // again right away.
+      // If the stream opened after the latest try, the attempt may have ended in between without a notification.
       const mayHaveMissed = wakeUps.open && !wasListening;
       if (!mayHaveMissed) await awaitNotification(inbox, Math.min(pollDelayMs(busy), remainingMs()));
       signal?.throwIfAborted();

@@ -34,7 +34,6 @@ export function checkText(what: string, value: unknown, max: number): string {
   return value;
 }
 
-/** Trims the job name and normalizes it to Unicode NFC. */
 export function checkJob(job: unknown): string {
   return checkText("job", typeof job === "string" ? job.normalize("NFC").trim() : job, TASK_LIMITS.jobLength);
 }

@@ -91,7 +91,6 @@ export function createOpenRuns(apiName: string, clock: Clock, ownLocks: Closable
   };
 }
 
-/** Background work that `close()` waits for. */
 export function awaitedOnClose(open: OpenRuns, background: Background): Background {
   return (work, options) => background(work.finally(open.begin()), options);
 }

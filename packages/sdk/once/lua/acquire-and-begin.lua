@@ -42,8 +42,7 @@ local function describe_result()
   return { 'succeeded', task.result_stored, task.result, Task.types_of_result(task) }
 end
 
--- Returns the outcome of the attempt that this call waited for, or nil. Only a call that waited can get that
--- attempt's error, or a result that isn't kept.
+-- Only a call that waited can get the awaited attempt's error, or a result that isn't kept.
 local function find_shared_reply()
   if Task.has_shared_result(task) then
     if Task.has_other_fingerprint(task, args.fingerprint) then return nil end
@@ -55,7 +54,6 @@ local function find_shared_reply()
   return { 'failed', task.error, task.result or '' }
 end
 
--- Returns the stored outcome for this call, or nil if the call needs the lock.
 local function find_reply()
   -- If this call already started the attempt, the request is a retry. Go on to the acquire, which returns
   -- the same lease if it's still held.

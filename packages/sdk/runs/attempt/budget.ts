@@ -25,7 +25,6 @@ const REQUESTS_PER_RETRY = 3;
 const MIN_REQUESTS = FIXED_REQUESTS + 3 * 4;
 const RENEWALS_PER_TTL = 3;
 
-/** Subtracts the fixed requests, then splits the rest equally among waiting, renewals, and retries. */
 export function splitBudget(maxRequests: number | undefined): RequestBudget {
   const total =
     maxRequests === undefined
@@ -36,8 +35,7 @@ export function splitBudget(maxRequests: number | undefined): RequestBudget {
 }
 
 /**
- * Returns a TTL long enough that the budgeted renewals can keep the lease alive for `lockAtMostForMs`. Uses
- * `requestedMs` if it's set. Otherwise, uses `defaultMs`, raised if necessary and capped at `lockAtMostForMs`.
+ * Returns a TTL long enough that the budgeted renewals can keep the lease alive for `lockAtMostForMs`.
  *
  * @throws HoldfastError `invalid-argument` if `requestedMs` needs too many renewals.
  */

@@ -30,7 +30,7 @@ interface CombinedStart<Reply> {
   readonly withdrawStart: (options: RunOptions) => Promise<unknown>;
 }
 
-/** Tries to acquire the task's lock and start an attempt in one request. Doesn't wait. */
+/** Doesn't wait for the task's lock. */
 export async function beginWithAcquire<Reply>(
   context: TaskContext,
   { locks }: OwnDatabase,
@@ -70,14 +70,12 @@ export async function beginWithAcquire<Reply>(
   }
 }
 
-/** Records an attempt's outcome while releasing its lease, falling back to `finishAlone`. */
 export function finishWithRelease(
   lease: Lease,
   finishAlone: Finish,
   send: (record: EndRecord, ...release: ReleaseArguments) => Promise<FinishedWithRelease>,
 ): Finish {
   return (record, options) => {
-    // Finish without releasing if the function never ran, or the lease is already lost or released.
     if (record.state === "withdrawn" || lease.remainingMs() === 0) return finishAlone(record, options);
     return releaseWith(lease, (...release) => send(record, ...release));
   };

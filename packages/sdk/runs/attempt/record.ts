@@ -26,7 +26,6 @@ export type Finish = (
 const NO_RESULT: Omit<EndRecord, "state"> = { result: null, remembered: true, error: null };
 export const WITHDRAWN: EndRecord = { ...NO_RESULT, state: "withdrawn" };
 
-/** The `FinishAsk` fields that `EndRecord` doesn't cover. */
 export function attemptFields({ host }: TaskContext, { params }: Plan, fence: number, round: number) {
   const { task, keepForMs, lockAtMostForMs, metadata } = params;
   return { task, fence, round, keepForMs, lockAtMostForMs, host, metadata };

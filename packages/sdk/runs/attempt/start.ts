@@ -8,7 +8,6 @@ import type { Plan } from "./plan.ts";
 import { finishCommand, WITHDRAWN, withdraw } from "./record.ts";
 import { retryWindowFor, startRetryWindow } from "./retry-window.ts";
 
-/** Why a task cannot start. */
 export type StartRejection = Exclude<BeginReply, { state: "began" }>;
 
 export type Began = StartedAttempt & { readonly state: "began"; readonly previousAt: number | null };
@@ -92,11 +91,7 @@ export function createStartRequests(context: TaskContext, plan: Plan): StartRequ
   };
 }
 
-/**
- * Returns the options for acquiring a task's lock.
- *
- * @param retryWindow - How long a request that doesn't queue keeps retrying during an outage.
- */
+/** @param retryWindow - How long a request that doesn't queue keeps retrying during an outage. */
 export function leaseOptions({ params, ttlMs, signal }: Plan, retryWindow: RunOptions = {}): WithRetryWindow {
   return {
     [RETRY_WINDOW]: retryWindow,

@@ -9,7 +9,6 @@ import type { Reply, RunOptions } from "../../core/index.ts";
 import { newerFormatError } from "./replies.ts";
 import type { FinishReply } from "./task-commands.ts";
 
-/** The reply to a combined finish and release. */
 export type FinishedWithRelease = ReleasedWith<FinishReply["state"]>;
 
 /**

@@ -3,8 +3,6 @@ import type { CombinedCommands } from "./combined-commands.ts";
 import type { StoreBeginRequest } from "./cron-store.ts";
 import type { BeginAsk, BeginReply, FinishAsk } from "./task-commands.ts";
 
-// Job commands that piggyback on acquiring and releasing the lock.
-
 /** One delivery. `id` stays the same across request retries. */
 export type JobCall = Pick<BeginAsk, "task" | "id" | "keepForMs" | "lockAtMostForMs">;
 
@@ -26,7 +24,6 @@ export interface CombinedJobCommands
   listJob?(request: BeginAsk, options: RunOptions): Promise<void>;
 }
 
-/** A store that implements these commands itself. */
 export interface CombinedJobStore extends Store {
   carriedJobCommands(store: Store, namespace: string): CombinedJobCommands;
 }

@@ -15,7 +15,6 @@ export interface StoreBeginRequest extends BeginAsk {
   readonly listedMs?: number;
 }
 
-/** A `CronStore` must implement every command. */
 export interface CronStoreCommands extends Required<Omit<CronCommands, "reopen">> {
   begin(request: StoreBeginRequest, options: RunOptions): Promise<BeginReply>;
   reopen(request: Task & { readonly force: boolean }, options: RunOptions): Promise<Reopened>;

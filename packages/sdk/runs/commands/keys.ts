@@ -13,8 +13,7 @@ export function taskLock(task: Task): string {
 }
 
 /**
- * Whether the name matches the `taskLock` format. These locks are used briefly and then stay free, so a busy app has
- * thousands, which would bury the locks that matter.
+ * Task locks are used briefly and then stay free, so a busy app has thousands, which would bury the locks that matter.
  */
 export function isTaskLock(name: string): boolean {
   return /^(once:|cron:.*@)/s.test(name);
@@ -57,7 +56,6 @@ export function failuresKey(namespace: string): string {
   return `${namespace}:jobs:{all}:failures`;
 }
 
-/** Returns a pattern matching every job's first key. */
 export function jobPattern(namespace: string): string {
   return `${namespace}:{${jobLock("*")}}:job`;
 }

@@ -55,7 +55,6 @@ export function decodeBegin(reply: Reply): BeginReply {
   }
 }
 
-/** Whether an attempt started but its job may be missing from the job list. */
 export function isUnlisted(reply: Reply): boolean {
   const [state, , , , unlisted] = list(reply);
   return state === "began" && unlisted === 1;
@@ -89,11 +88,10 @@ export function decodeForget(reply: Reply): boolean {
 
 const TASK_STATES = ["running", "succeeded", "failed", "abandoned", "idle"] as const;
 
-/** A task's record, and the run that it describes. */
 export interface FoundTask {
   readonly record: TaskRecord;
   readonly runId: string;
-  /** That run's fencing token and lock. */
+  /** The run's fencing token and lock. */
   readonly fence: number;
   readonly lock: TaskLock;
   readonly once: OnceDetails;
@@ -244,7 +242,7 @@ function maybeInteger(value: Reply | undefined): number | null {
   return value === null || value === "" || value === undefined ? null : integer(value);
 }
 
-/** The error for a record in a newer format. Such records are never modified. */
+/** Records in a newer format are never modified. */
 export function newerFormatError(): HoldfastError {
   return writtenByNewerVersion("this");
 }

@@ -1,6 +1,6 @@
 import type { Reply, RunOptions, Script, Store } from "../../core/index.ts";
 
-/** Runs a script with stringified arguments. For scripts on a lock's keys, use core's `scriptCaller` instead. */
+/** For scripts on a lock's keys, use core's `scriptCaller` instead. */
 export function sendScript(
   store: Store,
   script: Script,
