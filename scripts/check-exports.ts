@@ -11,7 +11,7 @@ import { ENTRIES, fileOf } from "./package/entries.ts";
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const REVIEWED = join(ROOT, "test/public-surface/holdfast.txt");
 
-/** Values are what Node sees at runtime; the remaining declared names are types. */
+/** Exports that Node sees at runtime are listed as values; the remaining declared names are types. */
 function currentSurface(): string {
   const lines: string[] = [];
   for (const subpath of Object.keys(ENTRIES)) {

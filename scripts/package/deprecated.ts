@@ -54,9 +54,9 @@ function readDeprecations(file: string): Deprecations {
 const TYPE_NAME = /^[A-Z].*[a-z]/;
 
 /**
- * A tag on the export makes editors show the name in strikethrough. But editors only move the name to the end of their
- * suggestions if its declaration is tagged too, so each deprecated function and constant also gets its own tagged
- * declaration.
+ * A `@deprecated` tag on an export makes editors show the name in strikethrough. But editors only move the name to the
+ * end of their suggestions if its declaration is tagged too, so each deprecated function and constant also gets its own
+ * tagged declaration.
  */
 export function markDeprecated(declarations: string, deprecations: Deprecations): string {
   const specifiers = parseSync("entry.d.ts", declarations).program.body.flatMap((node) =>

@@ -64,7 +64,10 @@ function keptOf({ isCommitted, isSuperseded, run }: Hold, verdict: StoredOutcome
   return isSuperseded ? withheld(verdict) : verdict;
 }
 
-/** Every Holdfast version rejects a corrected request when the stored response has no fingerprint. */
+/**
+ * The fingerprint lets a corrected request reuse the key. Every Holdfast version rejects a corrected request when the
+ * stored response has no fingerprint.
+ */
 function toStored(
   { mayHaveWorked, ...response }: Kept,
   { isCommitted }: Hold,

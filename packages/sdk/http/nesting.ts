@@ -62,7 +62,7 @@ export function hasSibling({ outer }: Claim, request: RequestHead): boolean {
 
 const responses = /* @__PURE__ */ new WeakMap<object, { wrapper: object; request: RequestHead }>();
 
-/** Middleware that adds a header creates a new response but keeps the same body. */
+/** Identifies a response by its body, because middleware that adds a header creates a new response with that body. */
 function coreOf(answer: unknown): object {
   return Object(isResponse(answer) ? (answer.body ?? answer) : answer);
 }

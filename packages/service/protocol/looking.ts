@@ -202,6 +202,7 @@ export const lockPage = z
       .min(0)
       .optional()
       .describe("The total number of locks across all pages. Only set in sorted lists."),
+    // Only in sorted lists.
     ...z.object(freshness).partial().shape,
     inspections: z
       .array(inspection)

@@ -71,6 +71,7 @@ export function record(
   }
   const headIfFirst = (args?: unknown[]) => (hasBegun ? undefined : readHead(target, args));
 
+  /** Has no effect once the response has ended. */
   function cutOff(): void {
     begun.resolve(undefined);
     copy?.error(new Error("the response was interrupted."));

@@ -71,6 +71,7 @@ async function verifyPayload(
   }
 }
 
+/** The issuer is unverified, so use it only to select keys. */
 function issuerIn(token: string): string | undefined {
   try {
     return decodeJwt(token).iss;

@@ -5,6 +5,7 @@ import { Batch } from "./batch.ts";
 import type { ServiceContext } from "./context.ts";
 import type { Service } from "./service.ts";
 
+/** Scoped to one HTTP request. */
 export interface TenantContext {
   readonly service: Service;
   /** Undefined for the operator's own locks. */

@@ -46,7 +46,7 @@ local JOB_FIELDS = {
   Hash.number('lives_until', 'lives', 0),
 }
 
--- See runs.lua for `order_key` and `runs_key`.
+-- Returns nil if a newer version wrote the record. See runs.lua for `order_key` and `runs_key`.
 function Job.read(key, order_key, runs_key)
   if not key then return nil end
   local job = Hash.read(key, JOB_FIELDS)

@@ -54,8 +54,8 @@ local function occurrence_in(details)
   return string.match(details, '^{"occurrence":"(.-[^\\])"')
 end
 
--- Also accepts a task, which has its latest attempt's token and round. Skipped deliveries have no attempt,
--- so they're listed by call ID.
+-- `attempt` can also be a task, which has its latest attempt's token and round. Skipped deliveries have no
+-- attempt, so they're listed by call ID.
 function Runs.id(attempt)
   return Form.digits(attempt.fence) .. '.' .. Form.digits(attempt.round)
 end

@@ -91,7 +91,8 @@ export function withEventBridge<
     const background: Promise<unknown>[] = [];
     const firing = {
       client: { host: "lambda", waitUntil: (work: Promise<unknown>) => void background.push(work) },
-      // The default in `createHandler` would wait for nearly all of a short timeout, then start work that can't finish.
+      // With the default `waitMs` from `createHandler`, the call would wait for nearly all of a short timeout, then
+      // start work that can't finish.
       run: { ...platform.run, job: name, occurrence, waitMs: Math.floor(knownLimit.ms / 2) },
       origin,
       knownLimit,

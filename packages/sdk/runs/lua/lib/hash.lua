@@ -59,6 +59,7 @@ function Hash.read(key, fields)
   return decode(fields, { unpack(values, 2) })
 end
 
+-- Must stay a single command, because a script can be terminated between commands (see task.lua).
 function Hash.write(key, fields, changes)
   local names_and_values = {}
   for _, field in ipairs(fields) do

@@ -161,8 +161,8 @@ function Task.types_of_result(task)
   return ''
 end
 
--- Omits `error` because `once` calls that waited for the previous attempt still need it. `start`: { fence,
--- round, lock, lock_at_most_ms, fingerprint }.
+-- Omits `error` because `once` calls that waited for the previous attempt still need it.
+-- `start`: { fence, round, lock, lock_at_most_ms, fingerprint }.
 function Task.next_attempt(task, start)
   local attempt = {
     state = 'running',

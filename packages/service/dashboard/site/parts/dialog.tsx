@@ -36,7 +36,7 @@ interface Props {
   readonly children: ComponentChildren;
 }
 
-/** The browser traps focus and restores it afterward. */
+/** The browser traps focus in the dialog and restores it when the dialog closes. */
 export function FormDialog(props: Props) {
   const { title, verb, leave = "Cancel", danger, disabled = false, onClose, children } = props;
   const { wrong, busy, submit } = useSending(props.send);

@@ -97,7 +97,7 @@ export function usePages(list: string): Pages {
 
 interface PagerProps {
   readonly pages: Pages;
-  /** Undefined on the last page. */
+  /** The next page's cursor. Undefined on the last page. */
   readonly cursor: string | undefined;
 }
 
