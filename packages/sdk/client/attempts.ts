@@ -160,7 +160,7 @@ export function createAttempts(clock: Clock, listener?: OpenListener) {
         released.add(entryKey("", claim));
         remove(entryKey(name, claim));
       }
-      // The oldest attempts have certainly noticed their release by now.
+      // The oldest entries can be evicted, because those attempts have certainly noticed their release by now.
       for (const key of released) if (released.size > MAX_RELEASED) released.delete(key);
       return open;
     },

@@ -57,7 +57,7 @@ export function createVirtualTime(): VirtualTime {
   };
   return time;
 
-  /** Returns false when finished. */
+  /** Runs events until promises need to settle. Returns false when finished. */
   function goOn(done: () => boolean): boolean {
     unsettled = false;
     while (!done() && timeline.next()) if (unsettled) return true;

@@ -48,7 +48,10 @@ export function createStandIn(transport: Transport): StandIn {
   };
 }
 
-/** Returns a cancel function, which the next heartbeat calls. */
+/**
+ * Tells the worker how to renew the lease if the page stops sending heartbeats. Returns a cancel function, which the
+ * next heartbeat calls.
+ */
 function orderRenewals(transport: Transport, lease: LeaseState): () => void {
   const { names, claim, ttlMs } = lease.terms;
   const rows = names.map((name) => ({ name, owner: claim.owner, attemptId: claim.attempt, ttlMs }));

@@ -9,8 +9,8 @@ import { DAY_MS } from "../../core/limits.ts";
 import type { InspectionBody, LeaseBody, LockPageBody, QueuedAnswer } from "./bodies.ts";
 import type { ServiceResponse } from "./transport.ts";
 
-// A response may come from a proxy instead, so each `read` function returns `undefined` for anything that the lock
-// service wouldn't send.
+// A response may come from a proxy, so each `read` function returns `undefined` for anything that the lock service
+// wouldn't send.
 
 function isInteger(value: unknown, min = 0, max: number = Number.MAX_SAFE_INTEGER): value is number {
   return typeof value === "number" && Number.isSafeInteger(value) && value >= min && value <= max;

@@ -36,7 +36,7 @@ export class ExecutionError extends HoldfastError {
 }
 
 /**
- * If most failures share an error code, it uses that code. Otherwise, it uses `unavailable`.
+ * If most failures share an error code, the returned error has that code. Otherwise, its code is `unavailable`.
  *
  * @throws the underlying error if most failures came from outside this library.
  */

@@ -1,4 +1,4 @@
-// Internal code imports the individual files directly.
+// The `holdfast/commands` entry point. Internal code imports the individual files directly.
 
 export type { ClientOptions } from "../calls/context.ts";
 export { createLocksOver } from "../create-locks.ts";

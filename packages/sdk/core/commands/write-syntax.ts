@@ -58,7 +58,7 @@ const isInteger = (word: string) =>
   /^(0|-?[1-9]\d{0,18})$/.test(word) && BigInt.asIntN(64, BigInt(word)) === BigInt(word);
 const isWithin = (word: string, limit: number) => SCORE.test(word) && Math.abs(Number(word)) <= limit;
 
-/** `text` accepts anything. */
+/** The `text` kind has no entry because it accepts anything. */
 const KINDS: Readonly<Record<string, readonly [string, (word: string) => boolean]>> = {
   whole: ["a 64-bit integer. Round it, or use a smaller unit, such as cents", isInteger],
   count: ["a nonnegative integer", (word) => isInteger(word) && Number(word) >= 0],

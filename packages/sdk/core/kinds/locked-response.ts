@@ -94,7 +94,7 @@ export async function lockedResponse(
     );
   const [input = {}] = typeof args.at(-1) === "string" ? [] : args.splice(-1);
   checkObject(input, "option");
-  // With a background release, the reader's next request could find the lock still held.
+  // Default to an awaited release. With a background release, the reader's next request could find the lock still held.
   const {
     release = "await",
     cancelOnDisconnect = false,

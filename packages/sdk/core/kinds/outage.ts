@@ -9,8 +9,8 @@ export function isExhausted(error: unknown): error is HoldfastError {
 }
 
 /**
- * A problem on the caller's side, such as a DNS error, doesn't count, because other clients may still reach the
- * database and hold the lock.
+ * A problem on the caller's side, such as a DNS error, doesn't count as an outage, because other clients may still
+ * reach the database and hold the lock.
  */
 export function isDown(error: unknown): error is HoldfastError {
   return error instanceof OutageError && !isLocalProblem(error.cause);

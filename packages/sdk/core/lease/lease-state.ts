@@ -258,6 +258,7 @@ export class LeaseState {
     else this.#endListeners.push(listener);
   }
 
+  /** Calls `listener` once, when the holder is asked to stop or the lease ends. */
   onStop(listener: () => void): void {
     this.#stopListeners.push(listener);
   }

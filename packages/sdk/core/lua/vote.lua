@@ -41,6 +41,7 @@ local function find_other_try(lock)
   return holder
 end
 
+-- Whether the attempt ended, or this try was withdrawn or superseded.
 local function has_ended(lock)
   if Attempts.has_ended(lock, candidate.attempt) then return true end
   if Attempts.has_ended(lock, candidate.owner) then return true end

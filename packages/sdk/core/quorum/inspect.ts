@@ -97,7 +97,11 @@ function agreeOnFence(fences: readonly number[], majority: number): number {
   return sharedBy(fences, majority) ?? Math.min(...fences);
 }
 
-/** @param replyCount - The number of nodes that responded. */
+/**
+ * Returns the node states that report the same holder, if those nodes plus any unresponsive ones form a majority.
+ *
+ * @param replyCount - The number of nodes that responded.
+ */
 function findAgreeing<T>(
   { majority, nodes }: QuorumClient,
   replyCount: number,

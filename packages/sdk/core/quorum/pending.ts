@@ -28,7 +28,7 @@ export class Pending {
     );
   }
 
-  /** Returns false after `ms`. Rejects with the abort reason if aborted. */
+  /** Returns false if no request finishes within `ms`. Rejects with the abort reason if aborted. */
   async next(ms: number = MAX_TIMER_MS): Promise<boolean> {
     const reply = new Promise<true>((resolve) => {
       this.#onReply = () => resolve(true);

@@ -1,6 +1,7 @@
 /** The code on Cloudflare's error page, in its plain text, HTML, or JSON form. */
 const ERROR_CODE = /error[ _-]code\W{1,4}(1\d{3})\b/i;
 
+/** The fix for error 1042 if the caller accepts a `fetch` option. */
 const BINDING_OR_FLAG = "use a service binding or the global_fetch_strictly_public compatibility flag";
 
 /**

@@ -15,7 +15,7 @@ import type {
 
 type Of<Type> = HistoryEvent & { readonly type: Type };
 
-/** "a1" belongs to client "a". */
+/** Operation "a1" belongs to client "a". */
 export const of = (op: Operation) => {
   const event =
     <Type extends HistoryEvent["type"], Values extends readonly unknown[]>(

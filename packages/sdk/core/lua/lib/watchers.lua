@@ -75,6 +75,7 @@ end
 -- Returns whether there's now a backup.
 local function tell_any(lock, waiters, in_ms, max_messages)
   local told_channels = {}
+  -- The backup and the first waiter must belong to different clients.
   if lock.record.first.channel then told_channels[lock.record.first.channel] = true end
   local messages = 0
   for _, waiter in ipairs(waiters) do
