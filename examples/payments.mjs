@@ -1,4 +1,4 @@
-// A payment service to try the examples with. It takes a second, so that you can see a second request wait.
+// A mock payment service for the examples. Each payment takes one second, so you can watch another request wait.
 import { createServer } from "node:http";
 import { setTimeout } from "node:timers/promises";
 

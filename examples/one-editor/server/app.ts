@@ -48,7 +48,7 @@ app.put("/api/documents/:id", async (c) => {
   const document = documentsOf(c.var.user).find(({ id }) => id === c.req.param("id"));
   if (!document) return c.notFound();
   const { data } = saveBody.safeParse(await c.req.json().catch(() => undefined));
-  if (!data) return c.text("Send JSON with a text, a version and a fence.", 400);
+  if (!data) return c.text("Send JSON with text, version, and fence fields.", 400);
 
   const { fence } = data;
   const isHolder = await isHeldBy(locks, `document:${document.id}`, { user: c.var.user, fence });

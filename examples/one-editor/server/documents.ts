@@ -26,7 +26,7 @@ const documents = [
   sample("Onboarding", "On your first day, set up your laptop and meet your team."),
   sample("Meeting notes", "We agreed to ship on Thursday."),
   sample("Price list", "The first three projects are free."),
-  sample("Press kit", "Our logo comes in two colours."),
+  sample("Press kit", "Our logo comes in two colors."),
   { ...sample("Salaries", "Only Ann can see this document."), owner: "Ann" },
 ];
 

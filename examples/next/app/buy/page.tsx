@@ -9,7 +9,7 @@ async function buy(form: FormData) {
   "use server";
   const key = form.get("key");
   if (typeof key !== "string" || !key) throw new Error("The form has no key.");
-  // React sends the second click after the first has ended, so a lock would be free by then. `once` remembers.
+  // React sends the second click after the first finishes, so a lock wouldn't stop it. `once` stores the result.
   const { result } = await once(`buy:${key}`, async () => {
     const body = JSON.stringify({ item: form.get("item") });
     const order = await fetch(`${process.env.SHOP_URL}/orders`, { method: "POST", body });
@@ -32,7 +32,7 @@ export default function Page(props: Props) {
 }
 
 async function Form({ searchParams }: Props) {
-  // Each visitor needs a key of their own, so this must not be rendered at build time.
+  // Each visitor needs a different key, so this must not be rendered at build time.
   await connection();
   const { item = "book", order } = await searchParams;
   if (order) return <p>Thank you for order {order}.</p>;

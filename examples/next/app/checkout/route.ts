@@ -1,6 +1,6 @@
 import { idempotent, idempotentRun } from "holdfast/idempotency";
 
-// For a plain HTML form, whose hidden field `key` is new each time the form is rendered.
+// Handles a plain HTML form. Its hidden `key` field gets a new value each time the form is rendered.
 export const POST = idempotent(
   async (request: Request) => {
     const body = JSON.stringify({ item: (await request.formData()).get("item") });
@@ -11,9 +11,9 @@ export const POST = idempotent(
   },
   {
     key: async (request) => (await request.formData()).get("key")?.toString(),
-    // This shop has no accounts. With them, return the id of the user.
+    // This shop has no accounts. If yours does, return the user's ID.
     scope: () => "guests",
-    // The browser shows the response to the second click, so that one waits for the first.
+    // The browser shows the second click's response, so make that request wait for the first.
     waitMs: 30_000,
   },
 );
