@@ -200,7 +200,7 @@ function withoutLogin(line: string): string {
 /**
  * Converts a server error message into an actionable error that contains nothing from the request.
  *
- * @param sent - The command's keys and arguments. If provided, the error includes the rest of the server's message.
+ * @param sent - The command's keys and arguments, to redact from the server's message. Omit it to leave that message out.
  */
 export function serverError(script: string, line: string, sent?: readonly string[]): HoldfastError {
   const failed = `the script "${script}" failed`;

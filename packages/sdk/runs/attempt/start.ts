@@ -63,8 +63,8 @@ export function createStartRequests(context: TaskContext, plan: Plan): StartRequ
       sendWithoutLease({
         held: false,
         ends: { running: false, busy: false },
-        // If the call would queue for the lock, enforce the minimum interval between starts now, as it arrives.
-        // Otherwise, it would just wait out the interval in the queue and then run.
+        // Enforce the minimum interval between starts before the call queues for the lock. Without this check, it could
+        // wait out the interval in the queue and then run.
         lockAtLeastForMs: waits.busy ? params.lockAtLeastForMs : 0,
       }),
     getBusyReason: (held, isFinal) => sendWithoutLease({ held, ends: endsIf(isFinal), lockAtLeastForMs: 0 }),
