@@ -24,7 +24,7 @@ onEveryEngine("a stuck holder that may be hidden", (fixture) => {
     await scene.minutes(1);
     expect(await readComplete(scene)).toBe("0");
     expect(scene.troubles).toMatchObject([
-      { during: "alerting", reason: expect.stringContaining("oldest holder of 1 shared lock ") },
+      { during: "alerting", reason: expect.stringContaining("oldest holder of 1 shared lock,") },
     ]);
     await sleep(SHORT.ttlMs);
     await scene.minutes(1);
