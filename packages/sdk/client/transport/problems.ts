@@ -1,5 +1,5 @@
 import { HoldfastError, REFUSAL_REASONS, UnacknowledgedError } from "../../core/errors.ts";
-import { cloudflareError } from "../../core/store/cloudflare-error.ts";
+import { cloudflareError, isOutageStatus } from "../../core/store/cloudflare-error.ts";
 import { safeErrorMessage, withExplanation } from "../../core/store/redact.ts";
 import type { ProblemBody } from "./bodies.ts";
 
@@ -41,12 +41,9 @@ export function isTemporary(status: number, { code }: Problem): boolean {
   return status === 429 || (status >= 500 && !FINAL.includes(code));
 }
 
-/**
- * Whether the service or its database is down. Status 530 doesn't count, because a Cloudflare Worker gets it for a
- * nonexistent host.
- */
+/** Whether the service or its database is down. */
 export function isOutage(status: number, problem: Problem): boolean {
-  if (ownTitle(problem) === "") return status >= 500 && status !== 530;
+  if (ownTitle(problem) === "") return isOutageStatus(status);
   return problem.code === "unavailable" || problem.code === "stopping";
 }
 

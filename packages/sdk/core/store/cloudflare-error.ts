@@ -19,3 +19,8 @@ export function cloudflareError(body: string, fix: string = BINDING_OR_FLAG): st
       : "";
   return `Cloudflare error ${code}${advice}`;
 }
+
+/** Whether an HTTP status means that the server is down. A Worker gets 530 for a host that doesn't exist. */
+export function isOutageStatus(status: number): boolean {
+  return status >= 500 && status !== 530;
+}

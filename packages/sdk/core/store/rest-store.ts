@@ -2,7 +2,7 @@ import { checkKnown } from "../check.ts";
 import type { Clock } from "../clock.ts";
 import { HoldfastError, invalid } from "../errors.ts";
 import { processEnv } from "../platform.ts";
-import { cloudflareError } from "./cloudflare-error.ts";
+import { cloudflareError, isOutageStatus } from "./cloudflare-error.ts";
 import {
   type ParsedTiming,
   parseStoreTiming,
@@ -183,8 +183,7 @@ function decode(
       {
         retry: "status",
         text: describe(),
-        // 530 isn't an outage: it's what a Worker gets for a host that doesn't exist.
-        isOutage: status >= 500 && status !== 530,
+        isOutage: isOutageStatus(status),
         afterMs: retryAfterMs(headers.get("retry-after"), clock),
       },
     ];
