@@ -21,9 +21,14 @@ export async function untilWithinOneHour(ms: number): Promise<void> {
 }
 
 /**
- * A UTC hour far from now, for daily schedules. Deliveries behave differently near the scheduled time and an hour
- * before it.
+ * The start of a past hour that's far from now, for daily schedules. Deliveries behave differently near the scheduled
+ * time and an hour before it.
  */
+export function distantTime(): Date {
+  return new Date(Math.floor(Date.now() / HOUR_MS - 6) * HOUR_MS);
+}
+
+/** The UTC hour of `distantTime`. */
 export function distantHour(): number {
-  return new Date(Date.now() - 6 * HOUR_MS).getUTCHours();
+  return distantTime().getUTCHours();
 }

@@ -9,19 +9,18 @@ import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { type Gateway, startGateway } from "../../../packages/dev/gateway/index.ts";
 import { restStore } from "../../../packages/sdk/core/index.ts";
+import { DAY_MS } from "../../../packages/sdk/core/limits.ts";
 import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { example, lambdaFunction, startApp } from "../../platforms/site.ts";
 import { bundleApp } from "../../support/bundle.ts";
 import { TOKEN } from "../../support/fixture.ts";
 import { serve } from "../../support/serve.ts";
-import { distantHour } from "../../support/stalls.ts";
+import { distantHour, distantTime } from "../../support/stalls.ts";
 import { deployedCompatibility } from "../../support/worker.ts";
 import { startWorkerd } from "../../support/workerd.ts";
 import { BODY, KEYS, type MessageOptions, message } from "./qstash/message.ts";
 
 // Runs each cron job in examples/ on its platform, as shown in docs/guides/cron/.
-
-const HOUR_MS = 3_600_000;
 
 describe("a cron job", { timeout: 60_000 }, () => {
   const stack = new AsyncDisposableStack();
@@ -97,7 +96,7 @@ describe("a cron job", { timeout: 60_000 }, () => {
     const copies = await Promise.all([copy(), copy()]);
     for (const { stop } of copies) stack.defer(stop);
     // Duplicates stop waiting when the trigger is due again, so keep the next scheduled time far away.
-    const time = new Date(Math.floor(Date.now() / HOUR_MS - 6) * HOUR_MS);
+    const time = distantTime();
     const schedule = `0 ${time.getUTCHours()} * * *`;
     const fire = async (which: number, time: Date, expectedStatus = 200) => {
       const query = new URLSearchParams({ cron: schedule, time: String(time.getTime()) });
@@ -110,7 +109,7 @@ describe("a cron job", { timeout: 60_000 }, () => {
     expect(await cron().look("report", time)).toMatchObject({ state: "succeeded", attempt: 1 });
 
     refusals = 1;
-    const next = new Date(time.getTime() - 24 * HOUR_MS);
+    const next = new Date(time.getTime() - DAY_MS);
     await fire(0, next, 500);
     expect(await cron().look("report", next)).toMatchObject({ state: "failed", attempt: 1 });
     await fire(1, next);
