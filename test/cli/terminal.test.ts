@@ -135,7 +135,10 @@ onRealEngine("holdfast lock at a terminal", (fixture) => {
     expect(await once.peek(key)).toMatchObject({ result: "first" });
 
     const runAgain = () => once.forget(key).then(() => once(key, () => "second"));
-    expect(await answer("y\n", runAgain)).toEqual({ code: 1, out: expect.stringContaining("the meantime") });
+    expect(await answer("y\n", runAgain)).toEqual({
+      code: 1,
+      out: expect.stringContaining("Another call with this key ran in the meantime"),
+    });
     expect(await once.peek(key)).toMatchObject({ result: "second" });
 
     expect(await answer("y\n")).toEqual({ code: 0, out: expect.stringContaining("Forgotten") });

@@ -20,7 +20,7 @@ test("it works below a path of a reverse proxy, untranslated", async ({ scene, v
   await page.locator(".facts").getByText("Held", { exact: true }).waitFor();
   await page.getByText("Live", { exact: true }).waitFor();
   await page.getByRole("link", { name: "API" }).click();
-  await page.locator("#acquireLock").waitFor({ timeout: 60_000 });
+  await page.locator("#acquireLock").getByText("Acquire a lock").first().waitFor({ timeout: 60_000 });
   expect(await translates()).toBe(false);
   await page.getByRole("link", { name: "Holdfast", exact: true }).click();
   await page.getByRole("heading", { name: "Locks" }).waitFor();
