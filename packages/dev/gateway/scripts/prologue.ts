@@ -70,7 +70,7 @@ export type KeyCheck = (source: string) => string;
  * and `pcall` check a command's keys before running it. The engine's key specifications tell it which arguments are
  * keys.
  *
- * The prologue goes on the script's first line, so line numbers don't change. It makes no Redis calls, so billing is
+ * The prologue shares the script's first line, so line numbers don't change. It makes no Redis calls, so billing is
  * unaffected.
  *
  * @param server - Whether the engine also exposes the API as `server`, as Valkey does.

@@ -23,8 +23,8 @@ export function combinedRequests(
   const separate = separateRequests(context, plan);
   // A per-occurrence lock is in a different cluster slot from the job's records.
   if (plan.params.lock === "task" && !hasOneSlot(database.store)) return separate;
-  // A `begin` command uses up an attempt even if its response is lost. So if only one attempt is allowed, use separate
-  // requests. Then `begin` isn't sent until the store has responded to an earlier request.
+  // A `begin` command consumes an attempt even if its response is lost. If only one attempt is allowed, use separate
+  // requests so that `begin` isn't sent until the store has responded to an earlier request.
   if (plan.params.attempts === 1) return separate;
   let canCombine = true;
 

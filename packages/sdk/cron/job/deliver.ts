@@ -84,8 +84,8 @@ function warnGuessedZone({ task }: ParsedRun): void {
 }
 
 /**
- * Implements `force`. An occurrence that's still running isn't reopened, and this delivery goes on to treat it as
- * running.
+ * Implements `force`. If the occurrence is still running, it isn't reopened, and this delivery handles it as it would
+ * without `force`.
  */
 async function reopen(context: Context, { task, plan, fingerprint }: ParsedRun): Promise<void> {
   const { commands } = context;
