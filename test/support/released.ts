@@ -34,6 +34,7 @@ const COMMITS = [
   "4bda6a2b",
   "3c334bc0",
   "319a71ff",
+  "59667d3f",
 ];
 
 /** The modules to build for each release, with their old and current import paths. */

@@ -14,7 +14,7 @@ import { checkOutTests } from "./release-tests.ts";
  * The commit whose tests run by default: the last release, or the end of a later series that only reworded messages and
  * renamed internals. See docs/maintainers/testing.md before you move it.
  */
-const BASELINE = "d4cea828";
+const BASELINE = "59667d3f";
 
 /** Well below any release's test count. A lower count means tests were skipped or not found. */
 const MIN_PASSED = 1000;
