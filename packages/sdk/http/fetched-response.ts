@@ -1,4 +1,4 @@
-import { mayBeDecoded, partsToCopy } from "../core/calls/fetched-body.ts";
+import { copyOf, mayBeDecoded, partsToCopy } from "../core/calls/fetched-body.ts";
 import { cloneOf } from "../runs/results/clone.ts";
 import { isResponse } from "../runs/results/response-rule.ts";
 
@@ -14,5 +14,5 @@ export async function correctEncoding(response: Response, stop: AbortSignal): Pr
   const { body, head } = await partsToCopy(response, inspected, stop);
   // Cancel the clone, or it would buffer everything read from the original.
   body.cancel().catch(() => {});
-  return head === response ? response : new Response(response.body, head);
+  return head === response ? response : copyOf(response, { body: response.body, head });
 }

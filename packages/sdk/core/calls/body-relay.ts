@@ -1,31 +1,20 @@
 import { onAbort } from "../abort.ts";
-import { backgroundTimer, sleep, systemClock } from "../clock.ts";
+import { raceTimeout, systemClock } from "../clock.ts";
 import { ChunkQueue, sizeOf } from "./chunk-queue.ts";
+import { ReadAhead } from "./read-ahead.ts";
 
-/**
- * How far to read ahead of the body's reader. A source shorter than this finishes even if nobody reads the body. A
- * longer source has to wait for the reader.
- */
-const AHEAD_BYTES = 1_048_576;
-/**
- * If the body has no reader after this long, buffer up to `EXTRA_BYTES` more so the source can finish and the lock can
- * be released. This is needed because Next.js neither reads nor cancels the response when its client has disconnected.
- * A reader that's merely late still gets the whole body.
- */
-const UNREAD_MS = 10_000;
-const EXTRA_BYTES = 32 * AHEAD_BYTES;
-/** Roughly the memory that a chunk needs in addition to its content. */
-const CHUNK_OVERHEAD_BYTES = 128;
-/**
- * When there's no reader, yield to the event loop after this many chunks. Otherwise, a source that's always ready would
- * starve all timers, including lease renewal.
- */
-const CHUNKS_BETWEEN_PAUSES = 64;
+// Chunks that no reader is waiting for are read in batches, with a pause after each. Otherwise, a source that's always
+// ready would keep the server from sending anything, and would starve all timers, including lease renewal. Time alone
+// can't limit a batch, because a Worker's clock doesn't advance during a computation.
+const BATCH_BYTES = 65_536;
+const BATCH_CHUNKS = 128;
+const BATCH_MS = 5;
+/** A full relay polls for room, because a Worker's requests can't wake each other. */
+const POLL_MS = 1000;
 
 export interface RelayOptions {
   /** The request's signal. If it has aborted, an unread body that's too large to buffer is discarded. */
   readonly signal?: AbortSignal | undefined;
-  readonly onChunk?: (bytes: number) => void;
   /** Called when the body loses its reader. The reader's `cancel()` waits for the result, which must not reject. */
   readonly onCancel: (reason: unknown) => Promise<void> | undefined;
 }
@@ -44,6 +33,9 @@ export class BodyRelay {
   /** `undefined` once the body has been canceled or discarded. */
   #output: ReadableStreamDefaultController<Uint8Array> | undefined;
   #unread = new ChunkQueue();
+  readonly #readAhead = new ReadAhead();
+  /** Set once the source has nothing left to read, even if `read()` hasn't reported that yet. */
+  #hasSourceEnded = false;
   #isReaderWaiting = false;
   #wake = () => {};
   #missingBytes: number;
@@ -55,6 +47,10 @@ export class BodyRelay {
 
   constructor(source: ReadableStream<Uint8Array>, headers: Headers, options: RelayOptions) {
     this.#source = source.getReader();
+    const markEnded = () => {
+      this.#hasSourceEnded = true;
+    };
+    this.#source.closed.then(markEnded, markEnded);
     this.#options = options;
     this.#missingBytes = Number(headers.get("content-length") ?? Number.POSITIVE_INFINITY);
     this.body = new ReadableStream<Uint8Array<ArrayBuffer>>(
@@ -64,13 +60,23 @@ export class BodyRelay {
         },
         pull: () => {
           this.#isReaderWaiting = this.#unread.bytes === 0;
-          if (!this.#isReaderWaiting) this.#output?.enqueue(this.#unread.shift() as Uint8Array);
-          this.#wake();
+          if (!this.#isReaderWaiting) this.#sendUnread();
         },
         cancel: (reason) => this.#dropReader(reason),
       },
       { highWaterMark: 0 },
     );
+  }
+
+  /** Buffers the start of the source, and returns whether it ended within `maxBytes`. If not, call `readSource`. */
+  async collect(maxBytes: number): Promise<boolean> {
+    for (let bytes = 0; bytes <= maxBytes; ) {
+      const { done, value } = await this.#source.read();
+      if (done) return true;
+      bytes += sizeOf(value);
+      this.#pass(value);
+    }
+    return false;
   }
 
   /**
@@ -79,58 +85,59 @@ export class BodyRelay {
    * @throws The source's error, or the abort reason of `stop`.
    */
   async readSource(stop: AbortSignal): Promise<void> {
-    const { signal, onChunk } = this.#options;
     const cancelSource = () => {
       this.sourceCleanup = this.#source.cancel(stop.reason).catch(() => {});
-      this.#wake();
     };
     if (stop.aborted) cancelSource();
-    const listeners = [onAbort(stop, cancelSource), onAbort(signal, () => this.#wake())];
-    let isOverdue = false;
-    let extraBytes = EXTRA_BYTES;
-    const markOverdue = () => {
-      isOverdue = true;
-      this.#wake();
-    };
-    const timer = backgroundTimer(systemClock, markOverdue, UNREAD_MS);
-    const isFull = () => this.#unread.bytes >= AHEAD_BYTES;
-    const isUnclaimed = () => isOverdue && !this.body.locked;
-    const hasRoom = () => !isFull() || (isUnclaimed() && extraBytes > 0) || stop.aborted;
-    const isAbandoned = () => isUnclaimed() && signal?.aborted === true;
+    const stopListening = onAbort(stop, cancelSource);
     try {
-      for (let unthrottled = 0; ; ) {
-        const { done, value } = await this.#source.read();
-        stop.throwIfAborted();
-        if (done) return;
-        onChunk?.(sizeOf(value));
-        if (isFull()) extraBytes -= sizeOf(value) + CHUNK_OVERHEAD_BYTES;
-        if (this.#output) this.#pass(value);
-        if ((!this.#output || (isFull() && isUnclaimed())) && ++unthrottled % CHUNKS_BETWEEN_PAUSES === 0)
-          await sleep(systemClock, 0);
-        if (!hasRoom()) await this.#until(() => hasRoom() || isAbandoned());
-        if (!hasRoom() && isAbandoned()) this.#discard(signal?.reason);
-      }
+      do await this.#waitForRoom(stop);
+      while (await this.#readBatch(stop));
     } catch (error) {
       // In workerd, canceling a fetched body rejects the pending read with an unrelated AbortError.
       throw stop.aborted ? stop.reason : error;
     } finally {
-      systemClock.clearTimeout(timer);
-      for (const stopListening of listeners) stopListening();
+      this.#readAhead.end();
+      stopListening();
     }
   }
 
   /** Ends the body once its reader has all the chunks. */
   async close(): Promise<void> {
     this.#passLastChunk();
-    await this.#until(() => this.#unread.bytes === 0);
+    if (this.#unread.bytes > 0) await this.#emptied();
     this.#output?.close();
   }
 
   /** Ends the body with an error, after the unread chunks. Returns false if there's no reader left to receive it. */
   async fail(error: unknown): Promise<boolean> {
-    await this.#until(() => this.#unread.bytes === 0);
+    if (this.#unread.bytes > 0) await this.#emptied();
     this.#output?.error(error);
     return this.#output !== undefined;
+  }
+
+  /** Returns false at the end of the source. */
+  async #readBatch(stop: AbortSignal): Promise<boolean> {
+    const [maxBytes, until] = [this.#unread.bytes + BATCH_BYTES, systemClock.now() + BATCH_MS];
+    for (let chunks = 0; chunks < BATCH_CHUNKS; chunks++) {
+      const { done, value } = await this.#source.read();
+      stop.throwIfAborted();
+      if (done) return false;
+      if (this.#output) this.#pass(value);
+      if (this.#unread.bytes >= maxBytes || systemClock.now() >= until) break;
+    }
+    return true;
+  }
+
+  /** Pauses until the reader has caught up, or there's room to read further ahead of it. */
+  async #waitForRoom(stop: AbortSignal): Promise<void> {
+    const { signal } = this.#options;
+    for (let ms = 0; !this.#output || this.#unread.bytes > 0; ms = POLL_MS) {
+      await raceTimeout(systemClock, ms, this.#emptied(), stop, ms > 0);
+      const isUnclaimed = this.#readAhead.isUnclaimed(this.body);
+      if (this.#readAhead.hasRoom(this.#unread, isUnclaimed) || (isUnclaimed && this.#hasSourceEnded)) return;
+      if (isUnclaimed && signal?.aborted) return this.#discard(signal.reason);
+    }
   }
 
   #pass(chunk: Uint8Array): void {
@@ -156,6 +163,12 @@ export class BodyRelay {
     else if (this.#output) this.#unread.push(chunk);
   }
 
+  #sendUnread(): void {
+    const chunk = this.#unread.shift();
+    if (this.#unread.bytes === 0) this.#markEmpty();
+    this.#output?.enqueue(chunk);
+  }
+
   #discard(reason: unknown): void {
     this.#output?.error(reason);
     void this.#dropReader(reason);
@@ -164,14 +177,18 @@ export class BodyRelay {
   #dropReader(reason: unknown): Promise<void> | undefined {
     this.#output = undefined;
     this.#unread = new ChunkQueue();
-    this.#wake();
+    this.#markEmpty();
     return this.#options.onCancel(reason);
   }
 
-  async #until(isMet: () => boolean): Promise<void> {
-    while (!isMet())
-      await new Promise<void>((resolve) => {
-        this.#wake = resolve;
-      });
+  #emptied(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#wake = resolve;
+    });
+  }
+
+  #markEmpty(): void {
+    this.#readAhead.clear();
+    this.#wake();
   }
 }

@@ -1,34 +1,84 @@
-interface Entry {
-  readonly chunk: Uint8Array;
-  readonly size: number;
-  next: Entry | undefined;
-}
-
 /** Some servers also accept strings as chunks. An empty chunk counts as one byte because it still uses memory. */
 export const sizeOf = (chunk: Uint8Array): number => chunk.byteLength || chunk.length || 1;
 
+/** The memory that V8 needs for an entry and its typed array, in addition to the content. */
+const ENTRY_OVERHEAD_BYTES = 400;
+const SHORT_CHUNK_BYTES = 1024;
+/** Packing starts after this many consecutive short chunks, so that a few of them don't take up a whole block. */
+const UNPACKED_CHUNKS = 32;
+const BLOCK_BYTES = 8192;
+
+/** One chunk, or a block of short chunks that each follow their two-byte length. */
+interface Entry {
+  readonly data: Uint8Array;
+  readonly size: number;
+  /** The part of a block that hasn't been read. */
+  readonly unread: { start: number; end: number } | undefined;
+  next: Entry | undefined;
+}
+
 /**
- * A linked list of unread chunks. Node's `ReadableStream` keeps its queue in an array and shifts it on every read,
- * which takes quadratic time when the queue holds tens of thousands of short chunks.
+ * A queue of unread chunks that knows how much memory it uses. `ReadableStream`'s own queue needs about ten times the
+ * content's size for CSV rows or chat tokens, and Node takes quadratic time to empty it.
  */
 export class ChunkQueue {
+  /** The size of the content. */
   bytes = 0;
+  memory = 0;
   #first: Entry | undefined;
   #last: Entry | undefined;
+  #shortChunks = 0;
+
+  get newestSize(): number {
+    return this.#last?.size ?? 0;
+  }
 
   push(chunk: Uint8Array): void {
-    const entry: Entry = { chunk, size: sizeOf(chunk), next: undefined };
+    const isBytes = chunk.BYTES_PER_ELEMENT === 1;
+    this.bytes += sizeOf(chunk);
+    this.#shortChunks = isBytes && chunk.length <= SHORT_CHUNK_BYTES ? this.#shortChunks + 1 : 0;
+    if (this.#shortChunks > UNPACKED_CHUNKS) this.#pack(chunk);
+    // A view would keep its whole buffer alive. Unlike a Node Buffer's own `slice`, this one copies.
+    else if (isBytes && chunk.length < chunk.buffer.byteLength)
+      this.#add(Uint8Array.prototype.slice.call(chunk));
+    else this.#add(chunk);
+  }
+
+  /** The queue must not be empty. */
+  shift(): Uint8Array {
+    const { data, size, unread, next } = this.#first as Entry;
+    let chunk = data;
+    if (unread) {
+      const [high, low] = [data[unread.start++] as number, data[unread.start++] as number];
+      chunk = data.slice(unread.start, unread.start + high * 256 + low);
+      unread.start += chunk.length;
+    }
+    this.bytes -= unread ? sizeOf(chunk) : size;
+    if (unread && unread.start < unread.end) return chunk;
+    this.memory -= size + ENTRY_OVERHEAD_BYTES;
+    this.#first = next;
+    if (!next) [this.#last, this.#shortChunks] = [undefined, 0];
+    return chunk;
+  }
+
+  #pack(chunk: Uint8Array): void {
+    let unread = this.#last?.unread;
+    if (!unread || unread.end + 2 + chunk.length > BLOCK_BYTES) {
+      unread = { start: 0, end: 0 };
+      this.#add(new Uint8Array(BLOCK_BYTES), unread);
+    }
+    const { data } = this.#last as Entry;
+    data[unread.end++] = chunk.length >> 8;
+    data[unread.end++] = chunk.length;
+    data.set(chunk, unread.end);
+    unread.end += chunk.length;
+  }
+
+  #add(data: Uint8Array, unread?: Entry["unread"]): void {
+    const entry: Entry = { data, size: sizeOf(data), unread, next: undefined };
     if (this.#last) this.#last.next = entry;
     else this.#first = entry;
     this.#last = entry;
-    this.bytes += entry.size;
-  }
-
-  shift(): Uint8Array | undefined {
-    const entry = this.#first;
-    this.#first = entry?.next;
-    if (!this.#first) this.#last = undefined;
-    this.bytes -= entry?.size ?? 0;
-    return entry?.chunk;
+    this.memory += entry.size + ENTRY_OVERHEAD_BYTES;
   }
 }

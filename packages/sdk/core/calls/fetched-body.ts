@@ -34,6 +34,20 @@ const SIGNATURES = new Map([
 const FIRST_EVENT_MS = 1000;
 const INSPECT_BYTES = 1_048_576;
 
+/** The bodies of copies, which may have lost their Transfer-Encoding. Bodies survive when middleware copies a response. */
+const chunkedBodies = /* @__PURE__ */ new WeakSet<object>();
+
+/** Whether the response, or the original that it was copied from, may be sent in pieces over time. */
+export function isChunked({ headers, body }: Response): boolean {
+  return headers.has("transfer-encoding") || (body !== null && chunkedBodies.has(body));
+}
+
+/** Builds a copy of `original` that `isChunked` still recognizes. */
+export function copyOf(original: Response, { body, head }: ResponseParts): Response {
+  if (isChunked(original)) chunkedBodies.add(body);
+  return new Response(body, head);
+}
+
 function encodingsOf({ headers }: Response): string[] {
   return (headers.get("content-encoding") ?? "").toLowerCase().split(/\s*,\s*/);
 }

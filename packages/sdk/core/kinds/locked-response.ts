@@ -1,7 +1,7 @@
 import { abortWith, combineSignals } from "../abort.ts";
 import { BodyRelay } from "../calls/body-relay.ts";
 import type { LockVerbs } from "../calls/calls.ts";
-import { partsToCopy } from "../calls/fetched-body.ts";
+import { copyOf, partsToCopy } from "../calls/fetched-body.ts";
 import { checkFlag, checkObject } from "../check.ts";
 import { raceTimeout, systemClock } from "../clock.ts";
 import { invalid } from "../errors.ts";
@@ -40,8 +40,9 @@ interface DisconnectOptions {
  * disconnects, the body is still read to completion under the lock, unless you set `cancelOnDisconnect`.
  *
  * About 1 MB is read ahead, so a shorter body releases the lock even if nobody reads it. If nobody has started reading
- * after 10 seconds, up to 32 MB more is buffered. An even larger body waits for a reader, or is discarded if `signal`
- * has aborted.
+ * after 10 seconds, up to 33 MB is buffered. Concurrent bodies in a process share that amount, and read only 64 KB
+ * ahead once they use 48 MB in total. A body that doesn't fit waits for its reader. If it has none after 10 seconds and
+ * `signal` has aborted, it's discarded, so pass the request's `signal` for large bodies.
  *
  * If `fetch` decompressed the body, its Content-Encoding and Content-Length are removed, except on Cloudflare Workers.
  * Detecting decompression can delay the response until its first chunk arrives (at most a second for an event stream),
@@ -141,7 +142,7 @@ function respondUnder(
         lost.throwIfAborted();
         if (!parts) return;
         const started = new BodyRelay(parts.body, parts.head.headers, { signal, onCancel });
-        resolve(new Response(started.body, parts.head));
+        resolve(copyOf(response, { ...parts, body: started.body }));
         relay = started;
         await relay.readSource(stop ?? lost);
       } finally {

@@ -1,11 +1,13 @@
 import type { Context, Env, MiddlewareHandler, Next } from "hono";
 import type { StatusCode } from "hono/utils/http-status";
 import type { OnceCall } from "../../once/options.ts";
+import { withResolvers } from "../../runs/with-resolvers.ts";
 import { createGuard, type Guard } from "../guard.ts";
 import { findInnerRequest, recordResponse } from "../nesting.ts";
 import type { RequestRules } from "../options.ts";
 import { type IdempotentRun, setRun } from "../run.ts";
 import { withheld } from "../stored-response.ts";
+import { afterCollecting } from "../time-limit.ts";
 import { type DefaultStoreOptions, platformOf, type StoreOptions } from "./connection.ts";
 import { type Handling, startHandling } from "./follow/handling.ts";
 import { readHeaders } from "./follow/late-headers.ts";
@@ -95,13 +97,15 @@ async function handle<E extends Env>(
       setRun(c.req.raw, run);
       const inherited = readHeaders(c);
       handling = startHandling(c, next);
+      const sendable = withResolvers();
       const verdict = handling.ended.then(async (end) => {
         const isOfOtherRoute = c.finalized && findInnerRequest(c.res, guard, c.req.raw) === "another route";
-        const chosen = await chooseWhatToStore(c, end, { ...rules, inherited }, run.signal);
+        const chosen = await chooseWhatToStore(c, end, { ...rules, inherited }, run.signal, sendable.resolve);
         choice = chosen;
         return isOfOtherRoute && chosen.stored ? withheld(chosen.stored) : chosen.stored;
       });
-      return { verdict, mustNotWait: handling.answeredEarly, abandon: () => void dropResponse(c) };
+      const mustNotWait = Promise.race([handling.answeredEarly, afterCollecting(sendable.promise)]);
+      return { verdict, mustNotWait, abandon: () => void dropResponse(c) };
     },
   });
   if (typeof outcome !== "string") {

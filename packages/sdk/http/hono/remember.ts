@@ -1,5 +1,7 @@
 import type { Context } from "hono";
+import { copyOf, isChunked } from "../../core/calls/fetched-body.ts";
 import { cloneOf } from "../../runs/results/clone.ts";
+import { isStream } from "../bodies.ts";
 import { correctEncoding } from "../fetched-response.ts";
 import { bringsStatus, freesKey, type StoredOutcome, type StoreRules } from "../remember.ts";
 import { INTERRUPTED, readResponse, type StoredParts, type StoredResponse } from "../stored-response.ts";
@@ -17,14 +19,19 @@ interface Choice {
   readonly bodyError?: unknown;
 }
 
-/** Never rejects, because an error inside `once` would release the key. */
+/**
+ * Never rejects, because an error inside `once` would release the key.
+ *
+ * @param onSendable - Called if `c.res` can be sent while its body is still being stored.
+ */
 export async function chooseWhatToStore(
   c: Context,
   end: HandlingEnd,
   rules: StoreRules,
   lost: AbortSignal,
+  onSendable: () => void,
 ): Promise<Choice> {
-  const choice = await chooseResponse(c, end, rules, lost);
+  const choice = await chooseResponse(c, end, rules, lost, onSendable);
   const isForeignError = bringsStatus(end.error) && !isHttpException(end.error);
   return choice.stored && isForeignError
     ? { ...choice, stored: { ...choice.stored, mayHaveWorked: true } }
@@ -36,6 +43,7 @@ async function chooseResponse(
   end: HandlingEnd,
   rules: StoreRules,
   lost: AbortSignal,
+  onSendable: () => void,
 ): Promise<Choice> {
   if (isRefusalBeforeHandler(end.error)) return { stored: undefined };
   const isSent = !end.isOvertaken && !end.hasRejected;
@@ -45,7 +53,15 @@ async function chooseResponse(
   if (!c.finalized || (c.error instanceof Refusal && c.error.code === "lost")) return { stored: INTERRUPTED };
   try {
     const response = c.res;
-    const { stored, unread } = await readResponse(await correctEncoding(response, lost), rules, watchEnd);
+    const corrected = await correctEncoding(response, lost);
+    // Servers send compressed bodies in chunks, so this may be a short result to replay or a stream that must not wait.
+    if (c.res === response && corrected.body && isChunked(corrected) && !isStream(corrected)) {
+      const [body, toStore] = watchEnd(corrected.body).tee();
+      replaceWithCopy(c, copyOf(corrected, { body, head: corrected }));
+      onSendable();
+      return { stored: await readCopy(new Response(toStore, corrected), rules) };
+    }
+    const { stored, unread } = await readResponse(corrected, rules, watchEnd);
     // A timeout responded while the body was being read.
     if (c.res !== response) return { stored: await finishUnsent(stored, unread, lost) };
     if (unread !== response) replaceWithCopy(c, unread);
@@ -70,13 +86,17 @@ async function readOwnResponse(
   // middleware may have thrown in order to withhold the response.
   if (ownResponse === undefined || !isOvertaken) return INTERRUPTED;
   try {
-    const { stored, unread } = await readResponse(cloneOf(ownResponse), parts, watchEnd);
-    // Cancel this copy, or it would buffer everything read from the original.
-    unread.body?.cancel().catch(() => {});
-    return await finishUnsent(stored, ownResponse, lost);
+    return await finishUnsent(await readCopy(cloneOf(ownResponse), parts), ownResponse, lost);
   } catch {
     return INTERRUPTED;
   }
+}
+
+async function readCopy(copy: Response, parts: StoredParts): Promise<StoredResponse> {
+  const { stored, unread } = await readResponse(copy, parts, watchEnd);
+  // Cancel the copy, or it would buffer everything read from the original.
+  unread.body?.cancel().catch(() => {});
+  return stored;
 }
 
 /**

@@ -1,8 +1,7 @@
 import type { Context } from "hono";
 import { abortWith, onAbort } from "../../core/abort.ts";
 import { BodyRelay } from "../../core/calls/body-relay.ts";
-import { partsToCopy } from "../../core/calls/fetched-body.ts";
-import { withResolvers } from "../../runs/with-resolvers.ts";
+import { copyOf, isChunked, partsToCopy } from "../../core/calls/fetched-body.ts";
 import { isStream, readUpTo } from "../bodies.ts";
 import { briefly } from "../time-limit.ts";
 import { trackEnd } from "./follow/body-end.ts";
@@ -28,16 +27,10 @@ export async function sendUnderLock(
     throw lost.reason;
   }
 
-  const tooLong = withResolvers<false>();
-  let length = 0;
   const stop = new AbortController();
   const stopReading = () => abortWith(stop, lost.reason);
   const relay = new BodyRelay(body, head.headers, {
     signal: c.req.raw.signal,
-    onChunk(bytes) {
-      length += bytes;
-      if (length > COLLECTED_BYTES) tooLong.resolve(false);
-    },
     // Losing the lease doesn't interrupt a client's stream. The source is canceled only once the client is gone too.
     onCancel() {
       if (lost.aborted) stopReading();
@@ -45,18 +38,24 @@ export async function sendUnderLock(
       return briefly(released);
     },
   });
-  const read = relay
-    .readSource(stop.signal)
-    .finally(() => reportEnd(stop.signal.aborted ? "cancelled" : "ended"));
+  const collect = () =>
+    relay.collect(COLLECTED_BYTES).catch((error: unknown) => {
+      reportEnd("ended");
+      throw error;
+    });
 
-  if (!isStream(response) && (await Promise.race([read.then(() => true), tooLong.promise]))) {
+  if (!isStream(response) && !isChunked(response) && (await collect())) {
+    reportEnd("ended");
     lost.throwIfAborted();
     void relay.close();
     const taken = await readUpTo(relay.body, COLLECTED_BYTES);
     await release();
     return replaceWithCopy(c, new Response("whole" in taken ? taken.whole : taken.longer, head));
   }
-  const released: Promise<void> = read.finally(release);
+  const released: Promise<void> = relay
+    .readSource(stop.signal)
+    .finally(() => reportEnd(stop.signal.aborted ? "cancelled" : "ended"))
+    .finally(release);
   void released.then(
     () => relay.close(),
     (error: unknown) => relay.fail(error),
@@ -66,5 +65,5 @@ export async function sendUnderLock(
   // Hono drops the body of a HEAD response without reading it.
   const isHead = c.req.method === "HEAD";
   if (isHead) await relay.body.cancel();
-  replaceWithCopy(c, new Response(isHead ? null : relay.body, head));
+  replaceWithCopy(c, isHead ? new Response(null, head) : copyOf(response, { body: relay.body, head }));
 }

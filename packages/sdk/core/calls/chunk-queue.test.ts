@@ -1,0 +1,58 @@
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { ChunkQueue, sizeOf } from "./chunk-queue.ts";
+
+/** A run of equal chunks to push, then a number of chunks to take. */
+const steps = fc.array(
+  fc.record({
+    length: fc.constantFrom(0, 1, 255, 256, 1024, 1025, 9000),
+    kind: fc.constantFrom("bytes", "view", "string"),
+    pushes: fc.nat(80),
+    shifts: fc.nat(60),
+  }),
+  { maxLength: 8 },
+);
+
+function chunkOf(kind: string, length: number, fill: number): Uint8Array {
+  if (kind === "string") return "x".repeat(length) as unknown as Uint8Array;
+  return new Uint8Array(length + (kind === "view" ? 7 : 0)).fill(fill).subarray(0, length);
+}
+
+const contentOf = (chunk: Uint8Array) => [typeof chunk, Buffer.from(chunk).toString("latin1")];
+
+it("returns the same chunks in the same order, and then counts nothing", () => {
+  fc.assert(
+    fc.property(steps, (all) => {
+      const [queue, expected] = [new ChunkQueue(), [] as Uint8Array[]];
+      const take = (count: number) => {
+        for (const chunk of expected.splice(0, count))
+          expect(contentOf(queue.shift())).toEqual(contentOf(chunk));
+      };
+      for (const { length, kind, pushes, shifts } of all) {
+        for (let i = 0; i < pushes; i++) {
+          expected.push(chunkOf(kind, length, i));
+          queue.push(chunkOf(kind, length, i));
+        }
+        take(shifts);
+        expect(queue.bytes).toBe(expected.reduce((sum, chunk) => sum + sizeOf(chunk), 0));
+      }
+      take(expected.length);
+      expect([queue.bytes, queue.memory]).toEqual([0, 0]);
+    }),
+    { numRuns: 40 },
+  );
+});
+
+it("needs little more memory than its content, even for short chunks", () => {
+  const queue = new ChunkQueue();
+  for (let i = 0; i < 30_000; i++) queue.push(new Uint8Array(32));
+  expect(queue.memory / queue.bytes).toBeGreaterThan(1);
+  expect(queue.memory / queue.bytes).toBeLessThan(1.2);
+});
+
+it("doesn't keep the rest of a view's buffer alive, and leaves a Buffer a Buffer", () => {
+  const queue = new ChunkQueue();
+  queue.push(Buffer.alloc(100_000, "a").subarray(5, 8));
+  const chunk = queue.shift();
+  expect([chunk.buffer.byteLength, chunk.toString()]).toEqual([3, "aaa"]);
+});

@@ -1,0 +1,91 @@
+import { expect, it, onTestFinished } from "vitest";
+import { lockedResponse, type RequestOptions } from "../../../packages/sdk/core/index.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
+
+const MB = 1_048_576;
+const CHUNK = new Uint8Array(65_536);
+const advance = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+
+onEveryEngine("concurrent lockedResponse bodies", (f) => {
+  async function start(bytes: number, options: RequestOptions = {}) {
+    const [{ locks }, name, source] = [f.client(), f.name(), { bytes: 0 }];
+    function pull(output: ReadableStreamDefaultController): void {
+      output.enqueue(CHUNK);
+      source.bytes += CHUNK.length;
+      if (source.bytes >= bytes) output.close();
+    }
+    const body = new ReadableStream({ pull }, { highWaterMark: 0 });
+    const response = await lockedResponse(locks, name, options, () => new Response(body));
+    // Return this body's share to the budget, which the tests also share.
+    onTestFinished(() => response.body?.cancel().catch(() => {}));
+    return { response, source, isHeld: async () => (await locks.inspect(name)).held };
+  }
+  type Started = Awaited<ReturnType<typeof start>>;
+  const startMany = (count: number, bytes: number, options?: RequestOptions) =>
+    Promise.all(Array.from({ length: count }, () => start(bytes, options)));
+  const bufferedMb = (all: readonly Started[]) => all.reduce((sum, { source }) => sum + source.bytes / MB, 0);
+  const countHeld = async (all: readonly Started[]) =>
+    (await Promise.all(all.map(({ isHeld }) => isHeld()))).filter(Boolean).length;
+
+  it("buffer at most 35 MB together if they're unread, and late readers still get everything", async () => {
+    const all = await startMany(20, 5 * MB);
+    await advance(60_000);
+    expect(bufferedMb(all)).toBeLessThan(35);
+    for (const { response } of all) expect((await response.arrayBuffer()).byteLength).toBe(5 * MB);
+    expect(await countHeld(all)).toBe(0);
+  });
+
+  it("stay within the budget even if some of them have finished", async () => {
+    const all: Started[] = [];
+    for (let i = 0; i < 20; i++) {
+      all.push(await start(10 * MB));
+      await advance(400);
+    }
+    await advance(60_000);
+    expect(await countHeld(all)).toBeLessThan(20);
+    expect(bufferedMb(all)).toBeLessThan(35);
+  });
+
+  it("buffer at most 56 MB together if 100 readers stall", async () => {
+    const all = await startMany(100, 2 * MB);
+    const readers = all.map(({ response }) => response.body?.getReader());
+    await advance(20_000);
+    expect(bufferedMb(all)).toBeLessThan(56);
+    await Promise.all(readers.map((reader) => reader?.cancel()));
+  });
+
+  it("all release their locks if their clients have disconnected", async () => {
+    const client = new AbortController();
+    const all = await startMany(20, 10 * MB, { signal: client.signal });
+    client.abort();
+    await advance(15_000);
+    expect(await countHeld(all)).toBe(0);
+  });
+
+  it("don't keep a short body from releasing its lock", async () => {
+    await startMany(4, 100 * MB);
+    await advance(15_000);
+    const short = await startMany(10, 0.9 * MB);
+    await advance(1000);
+    expect(await countHeld(short)).toBe(0);
+  });
+
+  it("don't keep a later body from releasing its lock once they've finished", async () => {
+    for (let i = 0; i < 5; i++) {
+      const { isHeld } = await start(30 * MB);
+      await advance(12_000);
+      expect(await isHeld()).toBe(false);
+    }
+  });
+
+  it("resume buffering when another body is canceled", async () => {
+    const first = await start(100 * MB);
+    await advance(15_000);
+    const second = await start(10 * MB);
+    await advance(15_000);
+    expect(await second.isHeld()).toBe(true);
+    await first.response.body?.cancel();
+    await advance(2000);
+    expect(await second.isHeld()).toBe(false);
+  });
+});

@@ -1,0 +1,129 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { createGzip } from "node:zlib";
+import { type Context, Hono, type MiddlewareHandler } from "hono";
+import { describe, expect, it, vi } from "vitest";
+import { createLocks, lockedResponse } from "../../../packages/sdk/core/index.ts";
+import { idempotency, lockRoute } from "../../../packages/sdk/http/hono/index.ts";
+import { idempotent } from "../../../packages/sdk/http/index.ts";
+import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
+import { gate } from "../../support/order.ts";
+import { serve } from "../../support/serve.ts";
+import { PATIENCE } from "./client.ts";
+
+// The other files compare what arrives. This one compares when it arrives, and how much is buffered on the way.
+
+type Respond = () => Response | Promise<Response>;
+
+const KB = 1024;
+const store = memoryStore();
+const locks = createLocks({ store });
+const newName = () => crypto.randomUUID();
+const keyed = { store, scope: () => "ann" };
+
+const MIDDLEWARE: Record<string, MiddlewareHandler> = {
+  lockRoute: lockRoute(newName, { locks }),
+  idempotency: idempotency(keyed) as MiddlewareHandler,
+};
+const WRAPPERS: Record<string, (c: Context, respond: Respond) => Promise<Response>> = {
+  lockedResponse: (_, respond) => lockedResponse(locks, newName(), respond),
+  idempotent: (c, respond) => idempotent(respond, keyed)(c.req.raw),
+};
+
+/** @param form - Wrappers and middleware, outermost first. */
+async function send(form: readonly string[], respond: Respond, key = newName()): Promise<Response> {
+  const app = new Hono();
+  for (const name of form) if (MIDDLEWARE[name]) app.use(MIDDLEWARE[name]);
+  const wrap = WRAPPERS[form.at(-1) ?? ""];
+  app.post("/", (c) => (wrap ? wrap(c, respond) : respond()));
+  return app.request("/", { method: "POST", headers: { "idempotency-key": key } });
+}
+
+const SINGLE = [...Object.keys(MIDDLEWARE), ...Object.keys(WRAPPERS)];
+const readerOf = ({ body }: Response) => (body as ReadableStream<Uint8Array>).getReader();
+
+/** Counts what an always-ready source produces ahead of a reader that takes one chunk per turn, as a socket might. */
+async function measure(form: readonly string[], type: string, chunkBytes: number) {
+  const total = Math.min(3000, (4096 * KB) / chunkBytes);
+  let produced = 0;
+  const body = new ReadableStream({
+    pull(output) {
+      output.enqueue(new Uint8Array(chunkBytes));
+      if (++produced === total) output.close();
+    },
+  });
+  const reader = readerOf(await send(form, () => new Response(body, { headers: { "content-type": type } })));
+  await reader.read();
+  // A server can't send the chunk until the event loop turns.
+  await nextTurn();
+  const chunksAtFirstByte = produced;
+  let [received, peakChunks] = [1, 0];
+  for (; !(await reader.read()).done; received++) {
+    await nextTurn();
+    peakChunks = Math.max(peakChunks, produced - received);
+  }
+  expect(received).toBe(total);
+  return { chunksAtFirstByte, peakChunks };
+}
+
+describe.each(SINGLE)("a source that needs no I/O, behind %s", (name) => {
+  const cases = ["application/x-ndjson", "text/csv"].flatMap((type) =>
+    [100, 4 * KB, 64 * KB].map((chunkBytes) => [type, chunkBytes] as const),
+  );
+  it.each(cases)("isn't read far ahead of the client (%s, %i-byte chunks)", async (type, chunkBytes) => {
+    const [plain, wrapped] = [await measure([], type, chunkBytes), await measure([name], type, chunkBytes)];
+    const chunksIn = (bytes: number) => Math.ceil(bytes / chunkBytes);
+    // Unless a response is marked as a stream, its start is collected first, to store it or to replace it with a 503.
+    const collected = type === "text/csv" && name !== "lockedResponse" ? chunksIn(64 * KB) + 3 : 0;
+    const batch = name.startsWith("lock") ? Math.min(128, chunksIn(64 * KB)) : 0;
+    expect(wrapped.chunksAtFirstByte - plain.chunksAtFirstByte).toBeLessThanOrEqual(collected + 3 * batch);
+    const readAhead = name.startsWith("lock") ? chunksIn(1024 * KB) + batch : collected;
+    expect(wrapped.peakChunks - plain.peakChunks).toBeLessThanOrEqual(readAhead);
+  });
+});
+
+const NESTED = [
+  ["idempotency", "lockRoute"],
+  ["lockRoute", "idempotency"],
+  ["idempotency", "lockedResponse"],
+  ["lockRoute", "lockedResponse"],
+  ["lockRoute", "idempotent"],
+];
+
+describe.each(
+  [...SINGLE.map((name) => [name]), ...NESTED].map((form) => [form.join(" and "), form] as const),
+)("a proxied stream that the origin compresses, behind %s", (name, form) => {
+  async function startOrigin() {
+    const [mayEnd, requests] = [gate(), vi.fn()];
+    const server = await serve((_request, response) => {
+      requests();
+      const gzip = createGzip();
+      gzip.pipe(response.writeHead(200, { "content-type": "text/plain", "content-encoding": "gzip" }));
+      gzip.write("first,");
+      gzip.flush();
+      void mayEnd.opened.then(() => gzip.end("last"));
+    });
+    return { ...server, requests, end: mayEnd.open, proxy: () => fetch(server.url) };
+  }
+
+  it("reaches the client before the origin has finished", PATIENCE, async () => {
+    await using origin = await startOrigin();
+    const reader = readerOf(await send(form, origin.proxy));
+    const next = async () => new TextDecoder().decode((await reader.read()).value);
+    expect(await next()).toBe("first,");
+    origin.end();
+    expect([await next(), (await reader.read()).done]).toEqual(["last", true]);
+  });
+
+  if (name.includes("idempoten"))
+    it("is still replayed once it has finished", async () => {
+      await using origin = await startOrigin();
+      const key = newName();
+      const first = await send(form, origin.proxy, key);
+      origin.end();
+      expect(await first.text()).toBe("first,last");
+      await expect
+        .poll(async () => (await send(form, origin.proxy, key)).text(), PATIENCE)
+        .toBe("first,last");
+      expect(origin.requests).toHaveBeenCalledOnce();
+    });
+});
