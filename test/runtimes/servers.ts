@@ -36,20 +36,26 @@ function inProcess(file: string, ...args: string[]): StartServer {
   };
 }
 
-const inWorkerd: StartServer = async (stack, app) => {
-  const modules = new Map([["index.js", await bundleApp(fileURLToPath(app))]]);
-  const { url, stop } = await startWorkerd({
-    name: "app",
-    modules,
-    compatibility: await deployedCompatibility(),
-  });
-  stack.defer(stop);
-  return url;
-};
+export const onNode = (inspectorPort: number): StartServer =>
+  inProcess(process.execPath, `--inspect=127.0.0.1:${inspectorPort}`, "--inspect-publish-uid=http");
+
+export const inWorkerd =
+  (inspectorPort?: number): StartServer =>
+  async (stack, app) => {
+    const modules = new Map([["index.js", await bundleApp(fileURLToPath(app))]]);
+    const { url, stop } = await startWorkerd({
+      name: "app",
+      modules,
+      compatibility: await deployedCompatibility(),
+      ...(inspectorPort !== undefined && { inspectorPort }),
+    });
+    stack.defer(stop);
+    return url;
+  };
 
 export const SERVERS: Readonly<Record<string, StartServer>> = {
   "@hono/node-server": inProcess(process.execPath),
   Bun: inProcess(bunFile, "run"),
   Deno: inProcess(denoFile, "run", "--no-prompt", "--allow-net=127.0.0.1"),
-  workerd: inWorkerd,
+  workerd: inWorkerd(),
 };

@@ -11,6 +11,7 @@ import { CONTENDED, FREE } from "./scenarios/cost.ts";
 import { lostReply, silentServer } from "./scenarios/faults.ts";
 import { serverCpu } from "./scenarios/server-cpu.ts";
 import { sizes } from "./scenarios/sizes.ts";
+import { streamMemory } from "./scenarios/stream-memory.ts";
 import { streamCpu } from "./scenarios/streams.ts";
 import { tables, tablesWithSpread } from "./table.ts";
 
@@ -98,6 +99,20 @@ describe("each scenario runs once", () => {
     const rows = await rowsOf((bench) => streamCpu(bench, 5000));
     expect(value(rows, "CPU ÷ unwrapped", "unwrapped")).toBe(1);
     for (const peer of ["lockedResponse", "lockRoute"]) expect(value(rows, "CPU", peer)).toBeGreaterThan(0);
+  });
+
+  it("measures under 64 MB for 20 unread bodies, on Node and in workerd", { timeout: 180_000 }, async () => {
+    const rows = await rowsOf((bench) =>
+      streamMemory(bench, [
+        { wrapper: "lockedResponse", chunkBytes: 32, reader: "unread" },
+        { wrapper: "lockRoute", chunkBytes: 65_536, reader: "unread" },
+      ]),
+    );
+    expect(rows).toHaveLength(4);
+    for (const { median, peer, metric } of rows) {
+      expect(median, `${peer}, ${metric}`).toBeGreaterThan(30);
+      expect(median, `${peer}, ${metric}`).toBeLessThan(64);
+    }
   });
 
   it("measures bundle sizes", async () => {

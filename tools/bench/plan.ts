@@ -12,6 +12,7 @@ import { CONTENDED, FREE } from "./scenarios/cost.ts";
 import { lostReply, silentServer } from "./scenarios/faults.ts";
 import { serverCpu } from "./scenarios/server-cpu.ts";
 import { sizes } from "./scenarios/sizes.ts";
+import { BACKLOGS, streamMemory } from "./scenarios/stream-memory.ts";
 import { streamCpu } from "./scenarios/streams.ts";
 
 const overTcp: readonly Peer[] = [redisSemaphore, redlock, redlockUniversal, verrou];
@@ -31,7 +32,10 @@ export const DEFAULT_PARTS: Parts = {
   cpu: (bench) => workerCpu(often(bench), 100),
   "call-cpu": (bench) => callCpu(often(bench), 100),
   server: (bench) => serverCpu(often(bench), 40),
-  streams: (bench) => streamCpu(bench, 150_000),
+  async streams(bench) {
+    await streamCpu(bench, 150_000);
+    await streamMemory(bench, BACKLOGS);
+  },
   size: sizes,
   async contention(bench) {
     const peers = [holdfast, holdfastShort, holdfastPolling, upstashLock(20), redisSemaphore, redlock];

@@ -23,7 +23,7 @@ export function tables(rows: readonly Row[], text: (row: Row | undefined) => str
 }
 
 /** Units that are not obvious from the metric's name. */
-const NAMED = ["ms", "µs", "%", "bytes", "per second", "1 = yes"];
+const NAMED = ["ms", "µs", "%", "bytes", "MB", "per second", "1 = yes"];
 
 export const section = (title: string, table: string): string => `### ${title}\n\n${table}`;
 

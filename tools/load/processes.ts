@@ -5,6 +5,7 @@ import { descendants } from "../../test/support/processes.ts";
 import { type Remote, startRemote } from "../../test/support/remote.ts";
 import { deployedCompatibility } from "../../test/support/worker.ts";
 import { startWorkerd } from "../../test/support/workerd.ts";
+import { inspectorAt } from "../support/inspector.ts";
 import type { ClientsCalls, ClientsOptions } from "./clients-host.ts";
 import type { GatewayCalls } from "./gateway-host.ts";
 import type { LoadOptions } from "./options.ts";
@@ -125,11 +126,4 @@ async function startService(gatewayUrl: string, history: boolean) {
     inspector: await inspectorAt(inspectorPort),
     [Symbol.asyncDispose]: () => worker.stop(),
   };
-}
-
-async function inspectorAt(port: number): Promise<string | undefined> {
-  const targets = (await (await fetch(`http://127.0.0.1:${port}/json`)).json()) as {
-    webSocketDebuggerUrl: string;
-  }[];
-  return targets[0]?.webSocketDebuggerUrl;
 }

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { once } from "node:events";
+import { heapUsage } from "../support/inspector.ts";
 import type { ClientsFigures } from "./clients-host.ts";
 import { count } from "./cycles.ts";
 import type { EngineFigures } from "./gateway-host.ts";
@@ -35,14 +35,16 @@ export async function takeSample(
 ): Promise<{ sample: Sample; clients: ClientsFigures[] }> {
   // Read resident memory first, because the other measurements trigger garbage collection.
   const resident = Object.entries(pids).map(([name, pid]) => [name, residentMemory(name, pid)] as const);
-  const [own, gatewayMemory, workerHeapUsed, engine] = await Promise.all([
+  const [own, gatewayMemory, workerHeap, engine] = await Promise.all([
     Promise.all([...clients].map(async ([name, host]) => [name, await host.call("figures")] as const)),
     gateway.call("memory"),
-    service.inspector === undefined ? undefined : workerHeap(service.inspector, `${service.url}/bare`),
+    service.inspector === undefined
+      ? undefined
+      : heapUsage(service.inspector, `${service.url}/bare`).catch(() => undefined),
     gateway.call("engine"),
   ]);
   const more: Record<string, Partial<OwnMemory>> = { gateway: gatewayMemory };
-  if (workerHeapUsed !== undefined) more.workerd = { heapUsed: workerHeapUsed };
+  if (workerHeap) more.workerd = { heapUsed: workerHeap.usedSize };
   for (const [name, { heapUsed, external }] of own) more[name] = { heapUsed, external };
   const processes = resident.map(([name, rss]) => [name, { rss, ...more[name] }] as const);
   const figures = own.map(([, figures]) => figures);
@@ -76,50 +78,5 @@ function residentMemory(name: string, pid: number): number {
     const { status, stderr } = cause as { status?: number; stderr?: string };
     if (status === 1 && !stderr) throw new Error(`the process ${name} (${pid}) has ended`, { cause });
     throw cause;
-  }
-}
-
-const TIMEOUT_MS = 5000;
-/** An idle isolate doesn't respond to its inspector, so periodic requests keep it awake. */
-const WAKE_EVERY_MS = 50;
-
-/**
- * Returns a Worker's heap size in bytes after garbage collection, or undefined if its inspector doesn't respond.
- *
- * @param workerUrl - Any URL the Worker serves.
- */
-async function workerHeap(inspector: string, workerUrl: string): Promise<number | undefined> {
-  const wake = () => fetch(workerUrl).then((response) => response.text());
-  const awake = setInterval(() => void wake().catch(() => {}), WAKE_EVERY_MS);
-  try {
-    return await heapAfterCollection(inspector);
-  } catch {
-    return undefined;
-  } finally {
-    clearInterval(awake);
-  }
-}
-
-async function heapAfterCollection(url: string): Promise<number> {
-  const socket = new WebSocket(url);
-  const signal = AbortSignal.timeout(TIMEOUT_MS);
-  let calls = 0;
-  const call = async (method: string): Promise<{ usedSize: number }> => {
-    const id = ++calls;
-    socket.send(JSON.stringify({ id, method }));
-    // The inspector also sends events.
-    for (;;) {
-      const [message] = (await once(socket, "message", { signal })) as [MessageEvent<string>];
-      const answer = JSON.parse(message.data);
-      if (answer.id === id) return answer.result;
-    }
-  };
-  try {
-    await once(socket, "open", { signal });
-    await call("HeapProfiler.collectGarbage");
-    await call("HeapProfiler.collectGarbage");
-    return (await call("Runtime.getHeapUsage")).usedSize;
-  } finally {
-    socket.close();
   }
 }
