@@ -106,7 +106,7 @@ it.each<[MessageOptions, string]>([
   [{ key: "sig_other" }, "signing key"],
   [{ key: KEYS.QSTASH_NEXT_SIGNING_KEY, claims: { exp: NOW_S - 60 } }, "clock"],
   [signedFor(ROUTE_URL), "url option"],
-  [signedFor("https://app.example/base/api/report?token=private"), "basePath"],
+  [signedFor("https://app.example/api/rewritten?token=private"), "rewrite"],
   [{ claims: { body: "" } }, "body"],
 ])("logs why it rejects %j, without secrets", async (flaw, reason) => {
   await isAccepted(await message("msg_1", { url: `${ROUTE_URL}?token=private`, ...flaw }));

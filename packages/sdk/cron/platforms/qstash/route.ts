@@ -26,8 +26,9 @@ const MAX_WORKER_WAIT_REQUESTS = 9;
 /** Options for `withQStash`. There's no `backoff`, because QStash handles retries. */
 export interface QStashOptions extends Omit<CronHandlerOptions, "backoff"> {
   /**
-   * The exact URL that QStash calls, including its query. Set it if a proxy, a rewrite, or Next.js's `basePath` changes
-   * the path, or to check the host too. Default: any URL with the request's path and query.
+   * The exact URL that QStash calls, including its query. Set it if a rewrite changes the path, or to check the host
+   * and path prefix too. Default: the request's URL, ignoring the origin, a removed path prefix, a trailing slash, the
+   * query's order, and path parameters added to the query.
    */
   readonly url?: string | undefined;
   /**

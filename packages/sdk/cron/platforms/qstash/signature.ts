@@ -1,6 +1,7 @@
 import { base64url, type JWTPayload, jwtVerify } from "jose";
 import { hash } from "../../../core/digest.ts";
 import type { Incoming } from "./incoming.ts";
+import { matchesSignedUrl } from "./signed-url.ts";
 
 /**
  * The signature's `nbf` (not before) claim is the time when QStash sent the message. Without this tolerance, a machine
@@ -15,8 +16,8 @@ type ReadVariable = (name: string) => string;
  * Returns why the request is rejected, or `undefined` if it's valid. The reason never quotes the request, whose URL may
  * contain secrets.
  *
- * @param url - The exact URL that the message must be signed for. Without it, only the path and query are compared,
- *   because proxies change the origin.
+ * @param url - The exact URL that the message must be signed for. Without it, the request's URL must match,
+ *   apart from the changes that hosts make.
  */
 export async function findSignatureProblem(
   { request, readBody }: Incoming,
@@ -36,8 +37,8 @@ export async function findSignatureProblem(
   if (typeof claims === "string") return claims;
   if (url !== undefined && claims.sub !== url)
     return "it was signed for another URL. Set the url option to the exact URL that QStash calls";
-  if (url === undefined && pathAndQuery(claims.sub ?? "") !== pathAndQuery(request.url))
-    return "it was signed for another path or query. If a proxy, a rewrite, or Next.js's basePath changes them, set the url option to the public URL";
+  if (url === undefined && !matchesSignedUrl(claims.sub ?? "", request.url))
+    return "it was signed for another path or query. If a proxy or a rewrite changes them, set the url option to the public URL";
   const digest = base64url.encode(await hash("SHA-256", new Uint8Array(await readBody())));
   if (digest === String(claims.body).replace(/=+$/, "")) return undefined;
   return "its body doesn't match the signature. Check that no proxy or middleware changes the body";
@@ -72,14 +73,4 @@ async function verify(token: string, keys: readonly string[]): Promise<JWTPayloa
     }
   }
   return "its signature doesn't match any signing key. Compare your keys with the ones in the Upstash console";
-}
-
-/** Frameworks re-encode the query, so it's compared in a normalized form. */
-function pathAndQuery(url: string): string | undefined {
-  try {
-    const { pathname, searchParams } = new URL(url);
-    return `${pathname}?${searchParams}`;
-  } catch {
-    return undefined;
-  }
 }
