@@ -113,3 +113,25 @@ it.each<[MessageOptions, string]>([
   expect(logged.join()).toContain(reason);
   expect(logged.join()).not.toMatch(/sig_|private|eyJ/);
 });
+
+it.each([
+  ["true", "", true],
+  ["true", "sig_production", true],
+  ["1", "", true],
+  ["false", "", false],
+  ["", "sig_production", false],
+])(
+  "rejects an unknown key and says where to find the keys if QSTASH_DEV is %j and the key is %j",
+  async (flag, key, isDev) => {
+    vi.stubEnv("QSTASH_DEV", flag);
+    for (const name of Object.keys(KEYS)) vi.stubEnv(name, key);
+    expect(await isAccepted(await message("msg_1"))).toBe(false);
+    expect(logged.join()).toContain(isDev ? "development server" : "Upstash console");
+    expect(logged.join()).not.toContain("sig_");
+  },
+);
+
+it("accepts the configured keys if QSTASH_DEV is true", async () => {
+  vi.stubEnv("QSTASH_DEV", "true");
+  expect(await isAccepted(await message("msg_1"))).toBe(true);
+});

@@ -30,10 +30,10 @@ export async function findSignatureProblem(
   const keys = readKeys(request.headers, read);
   if (keys.length === 0)
     return (
-      "QSTASH_CURRENT_SIGNING_KEY and QSTASH_NEXT_SIGNING_KEY aren't set. Copy them from the Upstash console. " +
+      `QSTASH_CURRENT_SIGNING_KEY and QSTASH_NEXT_SIGNING_KEY aren't set. Copy them from ${findKeySource(read)}. ` +
       "In a Worker, call the route with (request, env, ctx)"
     );
-  const claims = await verify(token, keys);
+  const claims = await verify(token, keys, findKeySource(read));
   if (typeof claims === "string") return claims;
   if (url !== undefined && claims.sub !== url)
     return "it was signed for another URL. Set the url option to the exact URL that QStash calls";
@@ -54,7 +54,21 @@ function readKeys(headers: Headers, read: ReadVariable): string[] {
     .filter((key) => key !== "");
 }
 
-async function verify(token: string, keys: readonly string[]): Promise<JWTPayload | string> {
+/**
+ * With `QSTASH_DEV`, Upstash's SDK accepts its development server's keys automatically. Holdfast doesn't, because those
+ * keys are public, so anyone could run the job if the variable reached production.
+ */
+function findKeySource(read: ReadVariable): string {
+  return ["true", "1"].includes(read("QSTASH_DEV"))
+    ? "the output of the development server (npx @upstash/qstash-cli dev), because Holdfast doesn't load keys for QSTASH_DEV"
+    : "the Upstash console";
+}
+
+async function verify(
+  token: string,
+  keys: readonly string[],
+  keySource: string,
+): Promise<JWTPayload | string> {
   for (const key of keys) {
     try {
       const { payload } = await jwtVerify(token, new TextEncoder().encode(key), {
@@ -72,5 +86,5 @@ async function verify(token: string, keys: readonly string[]): Promise<JWTPayloa
       if (claim) return `its signature has an invalid ${claim} claim`;
     }
   }
-  return "its signature doesn't match any signing key. Compare your keys with the ones in the Upstash console";
+  return `its signature doesn't match any signing key. Compare your keys with the ones in ${keySource}`;
 }
