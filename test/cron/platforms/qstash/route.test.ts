@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { type Context, Hono } from "hono";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import type { Store } from "../../../../packages/sdk/core/index.ts";
 import { createCron } from "../../../../packages/sdk/cron/index.ts";
 import {
   answerFor,
@@ -9,6 +10,7 @@ import {
   withQStash,
 } from "../../../../packages/sdk/cron/platforms/index.ts";
 import { MINUTE_MS } from "../../../../packages/sdk/runs/check.ts";
+import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
 import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
 import { sleep, timedWork } from "../timed-work.ts";
 import { BODY, KEYS, message, ROUTE_URL } from "./message.ts";
@@ -123,6 +125,37 @@ onEveryEngine("withQStash", (f) => {
     expect(jobs).toEqual(["a", "b"]);
   });
 
+  it("uses the store that a store function returns, and calls it only for a verified request", async () => {
+    vi.unstubAllEnvs();
+    const handler = vi.fn();
+    const seen: Request[] = [];
+    const route = withQStash("report", (_request, _env: { STORE: Store }, _ctx: object) => handler(), {
+      store: (request, { STORE }) => {
+        seen.push(request);
+        return STORE;
+      },
+    });
+    const [first, second] = [memoryStore(), memoryStore()];
+    const post = async (request: Request, STORE: Store) =>
+      (await route(request, { ...env, STORE }, { waitUntil() {} })).status;
+    expect([await post(new Request(ROUTE_URL), first), seen]).toEqual([401, []]);
+    for (const store of [first, first, second]) expect(await post(await message("a"), store)).toBe(200);
+    expect([handler.mock.calls.length, seen.length]).toEqual([2, 3]);
+    expect((await createCron({ store: second }).status()).jobs).toMatchObject([{ job: "report" }]);
+  });
+
+  it("returns 500 instead of using the default database if a store function returns no store", async () => {
+    const handler = vi.fn();
+    const route = withQStash("report", handler, { store: () => undefined as never });
+    expect([await send(route, "a"), handler.mock.calls.length]).toEqual([500, 0]);
+  });
+
+  it("doesn't call a store that is also a function", async () => {
+    const store = Object.assign(vi.fn(), memoryStore());
+    expect(await send(withQStash("report", vi.fn(), { store }), "a")).toBe(200);
+    expect(store).not.toHaveBeenCalled();
+  });
+
   it.each<QStashOptions>([{}, { waitMs: 100 }, { lockAtMostForMs: 2 * MINUTE_MS }])(
     "with %j, aborts the run just before Vercel's deadline",
     async (options) => {
@@ -225,6 +258,14 @@ onEveryEngine("withQStash", (f) => {
           expect((await app.fetch(await message("a"))).status).toBe(status);
       },
     );
+
+    it("passes the context to a store function", async () => {
+      const STORE = memoryStore();
+      const handler = withQStash<Context>("report", vi.fn(), { store: (c) => c.env.STORE });
+      const response = await new Hono().post("/api/report", handler).fetch(await message("a"), { STORE });
+      expect(response.status).toBe(200);
+      expect((await createCron({ store: STORE }).status()).jobs).toMatchObject([{ job: "report" }]);
+    });
 
     it("uses a Worker's env and waitUntil", async () => {
       vi.unstubAllEnvs();

@@ -1,6 +1,7 @@
 import { checkObject } from "../../../core/check.ts";
 import { invalid } from "../../../core/errors.ts";
 import { processEnv, readVariable } from "../../../core/platform.ts";
+import type { Store } from "../../../core/store/store.ts";
 import { MINUTE_MS } from "../../../runs/check.ts";
 import type { NotInferred } from "../../../runs/no-infer.ts";
 import { FailedResponse, isResponse } from "../../../runs/results/response-rule.ts";
@@ -44,6 +45,14 @@ export interface QStashOptions extends Omit<CronHandlerOptions, "backoff"> {
   readonly attempts?: number;
 }
 
+interface Options<Args extends unknown[]> extends Omit<QStashOptions, "store"> {
+  /**
+   * The store, or a function that takes a verified request's arguments and returns one. Default: `restStore()`, which
+   * reads the standard environment variables.
+   */
+  readonly store?: Store | ((...args: Args) => Store);
+}
+
 /**
  * Wraps a route that QStash calls, so each message is processed once and the job's messages run one at a time. For
  * independent messages, set `overlap: "allow"`. Does no I/O until the route is called.
@@ -63,6 +72,8 @@ export interface QStashOptions extends Omit<CronHandlerOptions, "backoff"> {
  * @param job - The job's name. Give each route its own. If a route serves multiple jobs, pass a function of the
  *   handler's arguments, which is called after the request is verified. If it returns no name, or one with the word
  *   `undefined` or `null`, the route returns 400. To read a `Request`'s body there, use `request.clone()`.
+ * @param options - See {@link QStashOptions}. `store` can also be a function of the handler's arguments:
+ *   `(request, env) => durableObjectStore(env.HOLDFAST)`.
  * @throws HoldfastError `invalid-argument` for an invalid name, handler, or option.
  * @example
  * ```ts
@@ -74,7 +85,7 @@ export interface QStashOptions extends Omit<CronHandlerOptions, "backoff"> {
 export function withQStash<Input extends Request | HonoContext = Request, Rest extends unknown[] = []>(
   job: JobName<[request: Input, ...rest: NotInferred<Rest>]>,
   handler: (request: WithRun<Input>, ...rest: Rest) => unknown,
-  options: QStashOptions = {},
+  options: Options<[request: NotInferred<Input>, ...rest: NotInferred<Rest>]> = {},
 ): (request: Input, ...rest: Rest) => Promise<Response> {
   const platform = {
     maker: "withQStash",
@@ -86,7 +97,7 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
     platform,
     typeof job === "function" ? "any" : job,
     handler,
-    checkOptions(options),
+    checkOptions(options as Options<never>),
   );
 
   return async (input, ...rest) => {
@@ -97,9 +108,14 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
     if (name === undefined) return missingNameResponse(platform.maker);
 
     const { request, worker } = incoming;
+    const { store } = options as Options<[Input, ...Rest]>;
+    // The Worker's `env` configures the default store, so it can't be passed along with another one.
+    const database = isStoreFunction(store)
+      ? { store: store(input, ...rest) }
+      : worker && { env: worker.env };
     const knownLimit = findTimeLimit();
     const firing = {
-      client: { host: "qstash", ...worker },
+      client: { host: "qstash", ...database, ...(worker && { waitUntil: worker.waitUntil }) },
       run: {
         ...platform.run,
         job: name,
@@ -127,20 +143,28 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
   };
 }
 
-function checkOptions(options: QStashOptions): CronHandlerOptions {
+function isStoreFunction(store: unknown): store is (...args: never) => Store {
+  return typeof store === "function" && !("run" in store);
+}
+
+function checkOptions(options: Options<never>): CronHandlerOptions {
   checkObject(options, "withQStash option");
-  const { url, ...shared }: QStashOptions & CronHandlerOptions = options;
+  const { url, ...shared } = options as QStashOptions & CronHandlerOptions;
   if (url !== undefined && (typeof url !== "string" || url === ""))
     throw invalid("url must be the URL that QStash calls, such as https://app.example/api/report.");
   if (shared.backoff !== undefined)
     throw invalid("withQStash doesn't support backoff. Configure retries in QStash instead.");
   if (shared.onMissed && !shared.schedule)
     throw invalid("onMissed needs a schedule: pass one, such as 0 2 * * *.");
-  return shared;
+  const { store, ...others } = shared;
+  return isStoreFunction(store) ? others : shared;
 }
 
 /** The reason for a 401 is only logged, because the caller could be anyone. */
-async function authorize(incoming: Incoming, { env, url }: QStashOptions): Promise<Response | undefined> {
+async function authorize(
+  incoming: Incoming,
+  { env, url }: Omit<QStashOptions, "store">,
+): Promise<Response | undefined> {
   const places = [env ?? {}, incoming.worker?.env ?? {}, processEnv()];
   if (await hasSecret(incoming.request.headers, readSecrets(places))) return undefined;
   const read = (name: string) => places.map((place) => readVariable(place, name)).find(Boolean) ?? "";
