@@ -1,6 +1,14 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { identify } from "../job/identify.ts";
-import { fromCloudflare, fromDeno, fromEventBridge, fromQStash, fromVercel } from "./index.ts";
+import type { CronRunOptions } from "../job/options.ts";
+import {
+  fromCloudflare,
+  fromDeno,
+  fromEventBridge,
+  fromQStash,
+  fromVercel,
+  type VercelRun,
+} from "./index.ts";
 
 afterEach(() => void vi.unstubAllGlobals());
 
@@ -38,6 +46,21 @@ describe("fromVercel", () => {
     expect(fromVercel(told)).toEqual(run);
     const tenant = request({ ...SCHEDULE, "x-vercel-schedule-namespace": "tenant-7" });
     expect(fromVercel(tenant)).toEqual({ ...run, job: "tenant-7/report" });
+  });
+
+  it("compiles as the options of cron.run, with or without a job name before it", () => {
+    const told: VercelRun = { name: "report", executionId: "exec_1", scheduledAt: run.occurrence };
+    // biome-ignore lint/suspicious/noExplicitAny: many routes don't type their request.
+    const untyped: any = request(SCHEDULE);
+    const calls: CronRunOptions[] = [
+      fromVercel(told),
+      { ...fromVercel(told), overlap: "queue" },
+      { job: told.name, ...fromVercel(told) },
+      fromVercel(untyped),
+      { job: "other", ...fromVercel(untyped) },
+      { job: "other", ...fromVercel(request(SCHEDULE)) },
+    ];
+    for (const options of calls) expect(options).toMatchObject(run);
   });
 
   it("returns the expression of an older cron job, and nothing for a manual request", () => {
