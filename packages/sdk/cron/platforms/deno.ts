@@ -1,10 +1,13 @@
 import type { CronRunOptions } from "../job/options.ts";
+import { type DenoSchedule, toExpression } from "./deno-schedule.ts";
 
 /**
  * Identifies a `Deno.cron` run. Deno doesn't provide the scheduled time, so pass the same schedule you gave
  * `Deno.cron`. Deno Deploy also fires for each branch and preview, and each becomes a separate job, such as
  * `report@git-branch/fix`.
  *
+ * @param schedule - A cron expression, or an object such as `{ minute: { every: 10 } }`.
+ * @throws HoldfastError `invalid-argument` if a field of the object has a form that `Deno.cron` doesn't accept.
  * @example
  * ```ts
  * Deno.cron("report", schedule, async () => {
@@ -14,11 +17,12 @@ import type { CronRunOptions } from "../job/options.ts";
  */
 export function fromDeno(
   job: string,
-  schedule: string,
+  schedule: string | DenoSchedule,
 ): Pick<CronRunOptions, "job"> & Required<Pick<CronRunOptions, "schedule" | "dialect">> {
   const branch = timeline();
   const name = branch === undefined || branch === "production" ? job : `${job}@${branch}`;
-  return { job: name, schedule, dialect: "deno" };
+  const expression = schedule && typeof schedule === "object" ? toExpression(schedule) : schedule;
+  return { job: name, schedule: expression, dialect: "deno" };
 }
 
 /** The timeline on Deno Deploy: `production`, `git-branch/<name>` or `preview/<revision>`. */
