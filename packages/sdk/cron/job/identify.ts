@@ -4,6 +4,7 @@ import { DAY_MS } from "../../runs/check.ts";
 import { deriveTime, MAX_DEFAULT_SKEW_MS, MAX_TYPICAL_DELAY_MS, matchTime } from "../schedule/derive-time.ts";
 import { namedOccurrence, type Occurrence, occurrenceAt, occurrenceOfTick } from "../schedule/occurrence.ts";
 import { occurrenceInOtherZone } from "../schedule/other-zone.ts";
+import { repeatsAfterMs } from "../schedule/repeated-hour.ts";
 import { parseSchedule, type Schedule } from "../schedule/schedule.ts";
 import type { CronRunOptions } from "./options.ts";
 import type { Origin } from "./origin.ts";
@@ -41,7 +42,9 @@ export function identify(options: CronRunOptions, wallMs: number, origin: Origin
   const hasExplicitZone = schedule.hasOwnZone || (options.timeZone !== undefined && !origin.isZoneAssumed);
   const guessed = hasExplicitZone ? undefined : occurrenceInOtherZone(schedule, wallMs, time, skewMs);
   if (guessed) return { occurrence: guessed, schedule, fired, lateMs, isGuessed: true };
-  const isOffSchedule = lateMs >= Math.max(MAX_TYPICAL_DELAY_MS, missedAfterMs);
+  const overdueMs = lateMs - Math.max(MAX_TYPICAL_DELAY_MS, missedAfterMs);
+  // When the clocks go back, some schedulers fire again at the repeated time, so the delay counts from then.
+  const isOffSchedule = overdueMs >= 0 && overdueMs >= repeatsAfterMs(time, schedule.timeZone);
   return { occurrence: occurrenceAt(time), schedule, fired, ...(isOffSchedule && { lateMs }) };
 }
 
