@@ -11,27 +11,7 @@ import {
 import { MINUTE_MS } from "../../../../packages/sdk/runs/check.ts";
 import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
 import { sleep, timedWork } from "../timed-work.ts";
-
-const RULE = "arn:aws:events:us-east-1:123456789012:rule/";
-const SCHEDULE = "arn:aws:scheduler:us-east-1:123456789012:schedule/";
-
-function contextFor(timeoutMs: number, awsRequestId: string = crypto.randomUUID()): Context {
-  const end = Date.now() + timeoutMs;
-  return { awsRequestId, getRemainingTimeInMillis: () => Math.max(end - Date.now(), 0) } as Context;
-}
-
-/** Returns the invocation's outcome as Lambda sees it. */
-function invoke(
-  handler: (event: never, context: Context) => Promise<unknown>,
-  event: unknown,
-  context = contextFor(30_000),
-): Promise<string> {
-  const ended = handler(event as never, context).then(
-    () => "ok",
-    () => "error",
-  );
-  return Promise.race([ended, sleep(context.getRemainingTimeInMillis()).then(() => "timeout")]);
-}
+import { contextFor, invoke, RULE, SCHEDULE } from "./invocation.ts";
 
 onEveryEngine("withEventBridge", (f) => {
   let minute: number;

@@ -1,0 +1,58 @@
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { fromEventBridge, withEventBridge } from "../../../../packages/sdk/cron/platforms/index.ts";
+import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
+import { contextFor, SCHEDULE } from "./invocation.ts";
+
+const ARN = `${SCHEDULE}default/report`;
+
+beforeEach(() => {
+  for (const level of ["info", "warn"] as const) vi.spyOn(console, level).mockImplementation(() => {});
+});
+afterEach(() => void vi.restoreAllMocks());
+
+/** Delivers the event concurrently under each request ID, and returns the occurrences that ran. */
+async function deliver(time: string, arn: string, requestIds: readonly string[]): Promise<string[]> {
+  const ran: string[] = [];
+  const handler = withEventBridge("report", async (_, { run }) => void ran.push(run.occurrence), {
+    store: memoryStore(),
+  });
+  await Promise.all(requestIds.map((id) => handler({ time, resources: [arn] }, contextFor(30_000, id))));
+  return ran.sort();
+}
+
+it.each([
+  ["<aws.scheduler.scheduled-time>", "<aws.scheduler.schedule-arn>", "jsonencode"],
+  ["<aws.scheduler.scheduled-time>", ARN, "jsonencode"],
+  ["\\u003caws.scheduler.scheduled-time\\u003e", ARN, "jsonencode"],
+  ["%3Caws.scheduler.scheduled-time%3E", ARN, "jsonencode"],
+  ["2026-01-01T02:00:00Z", "<aws.scheduler.schedule-arn>", "jsonencode"],
+  ...["<time>", "$.time", "{{iso8601}}", "now", "undefined", " ", "02:00", "2:00 AM", "1"].map((time) => [
+    time,
+    ARN,
+    `"${time}", isn't a timestamp`,
+  ]),
+])("runs every invocation and says why if the time is %j and the ARN is %s", async (time, arn, advice) => {
+  expect(await deliver(time, arn, ["a", "b", "c", "a"])).toEqual(["by hand a", "by hand b", "by hand c"]);
+  expect(console.warn).toHaveBeenCalledWith(expect.stringContaining(advice));
+  expect(() => fromEventBridge({ time, resources: [arn] })).toThrow(advice);
+});
+
+it.each([
+  "2026-01-01T02:00:00Z/eu",
+  "[eu] 2026-01-01T02:00:00Z",
+  "2026-01-01",
+  "1767232800",
+  "4f1c9a07be52d6e3",
+])("skips duplicates and warns if the time is the ID %j", async (time) => {
+  expect(await deliver(time, ARN, ["a", "b", "c"])).toEqual([time]);
+  expect(console.warn).toHaveBeenCalledWith(expect.stringContaining("skipped as duplicates"));
+  expect(fromEventBridge({ time, resources: [ARN] }).occurrence).toBe(time);
+});
+
+it.each(["2026-01-01T02:00:00Z", "20260101T020000Z", "Thu, 01 Jan 2026 02:00:00 GMT"])(
+  "skips duplicates without a warning if the time is %j",
+  async (time) => {
+    expect(await deliver(time, ARN, ["a", "b", "c"])).toEqual(["2026-01-01T02:00:00.000Z"]);
+    expect(console.warn).not.toHaveBeenCalled();
+  },
+);

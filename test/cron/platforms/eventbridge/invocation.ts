@@ -1,0 +1,23 @@
+import type { Context } from "aws-lambda";
+import { sleep } from "../timed-work.ts";
+
+export const RULE = "arn:aws:events:us-east-1:123456789012:rule/";
+export const SCHEDULE = "arn:aws:scheduler:us-east-1:123456789012:schedule/";
+
+export function contextFor(timeoutMs: number, awsRequestId: string = crypto.randomUUID()): Context {
+  const end = Date.now() + timeoutMs;
+  return { awsRequestId, getRemainingTimeInMillis: () => Math.max(end - Date.now(), 0) } as Context;
+}
+
+/** Returns the invocation's outcome as Lambda sees it. */
+export function invoke(
+  handler: (event: never, context: Context) => Promise<unknown>,
+  event: unknown,
+  context = contextFor(30_000),
+): Promise<string> {
+  const ended = handler(event as never, context).then(
+    () => "ok",
+    () => "error",
+  );
+  return Promise.race([ended, sleep(context.getRemainingTimeInMillis()).then(() => "timeout")]);
+}
