@@ -13,7 +13,7 @@ import type { Origin } from "../job/origin.ts";
 import type { Outcome } from "../job/outcome.ts";
 import { parseRun } from "../job/parse-run.ts";
 import type { JobContext } from "../job/requests.ts";
-import { abortBeforeLimit, type Stage, type TimeLimit, waitWithin } from "./time-limit.ts";
+import { abortBeforeLimit, holdUntil, type Stage, type TimeLimit, waitWithin } from "./time-limit.ts";
 
 const CLIENT_OPTIONS = ["store", "env", "namespace", "host", "onEvent"] as const;
 /** Set by the platform or the wrapper. */
@@ -49,7 +49,8 @@ interface PlatformOptions {
   /**
    * Maximum time a delivery can hold the lock, including retries. After that, `run.signal` aborts and other runs can
    * start. Range: 1,000 to 86,400,000 ms (24 h). Default: 900,000 (15 min) on Cloudflare or Lambda, and 1,800,000 (30
-   * min) on Vercel or with QStash.
+   * min) on Vercel or with QStash. If the platform reports a later deadline, the default extends to it, unless you set
+   * both `ttlMs` and `maxRequests`.
    */
   readonly lockAtMostForMs?: number;
   /**
@@ -108,7 +109,7 @@ interface Platform {
    */
   readonly enforcesLimit?: boolean;
   /** Options that the platform sets for every scheduled delivery. They affect which values other options accept. */
-  readonly run: Pick<CronRunOptions, "lockAtMostForMs" | "dialect">;
+  readonly run: Pick<CronRunOptions, "dialect"> & { readonly lockAtMostForMs: number };
 }
 
 /** A placeholder delivery for validating options. It never runs. */
@@ -140,6 +141,8 @@ export function createHandler(
   const userOptions = checkOptions(apiName, options);
   // An app that sets either option has chosen its own time limit.
   const hasCustomLimits = userOptions.lockAtMostForMs !== undefined || userOptions.waitMs !== undefined;
+  // Together, these two options limit how long a lease can be renewed, so a longer default could be rejected.
+  const canHoldLonger = userOptions.ttlMs === undefined || userOptions.maxRequests === undefined;
   const defaultLimit = { ms: defaultLimitMs, setting: "lockAtMostForMs" };
   const defaults = {
     // Platforms retry a few times at most, so a skipped delivery could be lost.
@@ -172,6 +175,8 @@ export function createHandler(
       ...defaults,
       ...(timeLimit && { waitMs: waitWithin(timeLimit, defaultLimitMs) }),
       ...run,
+      ...(knownLimit &&
+        canHoldLonger && { lockAtMostForMs: holdUntil(knownLimit, defaultRun.lockAtMostForMs) }),
       ...zone,
       ...userOptions,
       signal,

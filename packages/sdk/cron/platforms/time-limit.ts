@@ -1,6 +1,7 @@
 import { combineSignals } from "../../core/abort.ts";
 import { sleep } from "../../core/clock.ts";
 import { type Clock, HoldfastError } from "../../core/index.ts";
+import { DAY_MS } from "../../runs/check.ts";
 
 /**
  * Time reserved to stop the function and record the result. A short time limit gets a smaller margin, because the work
@@ -26,6 +27,15 @@ export type Stage = "connecting" | "waiting" | "running";
  */
 export function waitWithin({ ms }: TimeLimit, defaultLimitMs: number): number {
   return Math.floor(Math.min(Math.max(ms, defaultLimitMs) / 2, ms - 2 * stopMarginMs(ms)));
+}
+
+/**
+ * Returns a `lockAtMostForMs` that lasts until the platform's deadline. If the lock expired sooner, a duplicate could
+ * start while the function is still working. It's never below `defaultMs`, which the other options were validated
+ * against.
+ */
+export function holdUntil({ ms }: TimeLimit, defaultMs: number): number {
+  return ms > defaultMs ? Math.min(Math.ceil(ms), DAY_MS) : defaultMs;
 }
 
 /**

@@ -14,6 +14,8 @@ afterEach(() => void vi.useRealTimers().unstubAllGlobals().restoreAllMocks());
 
 it.each<[string | undefined, CronHandlerOptions, number, string]>([
   ["2027-01-01T03:13:20Z", {}, 795, "maxDuration"],
+  ["2027-01-01T04:00:00Z", {}, 3595, "maxDuration"],
+  ["2027-01-01T04:00:00Z", { waitMs: 1000 }, 3600, "LockLostError"],
   ["2027-01-01T03:02:00.001Z", {}, 118, "maxDuration"],
   ["2027-01-01T03:00:10Z", {}, 9.8, "maxDuration"],
   ["2027-01-01T03:00:10Z", { lockAtMostForMs: 20_000 }, 20, "LockLostError"],
@@ -32,7 +34,7 @@ it.each<[string | undefined, CronHandlerOptions, number, string]>([
   const answer = route(new Request("https://app.example/cron", { headers }));
   const signal = await started.promise;
   const abortedAt = once(signal, "abort").then(() => Date.now());
-  await vi.advanceTimersByTimeAsync(1_800_000);
+  await vi.advanceTimersByTimeAsync(3_600_000);
   await answer;
   expect(((await abortedAt) - began) / 1000).toBeCloseTo(seconds, 0);
   expect(String(signal.reason)).toContain(text);

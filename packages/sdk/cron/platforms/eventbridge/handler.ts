@@ -10,8 +10,9 @@ import { withRun } from "../with-run.ts";
 import { callHandler, type LambdaHandler } from "./call.ts";
 import { describeInvocation } from "./firing.ts";
 import type { ScheduledEvent } from "./occurrence.ts";
+import { untilNextRateMs } from "./rate.ts";
 
-/** Lambda's longest timeout, 15 minutes. */
+/** The default `lockAtMostForMs`, unless the invocation has more time left. */
 const LIMIT_MS = 900_000;
 /** Time reserved for returning the result. If the function timed out, Lambda would retry work that's already done. */
 const RETURN_MS = 500;

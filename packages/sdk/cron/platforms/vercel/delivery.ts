@@ -19,7 +19,7 @@ import { describeFiring } from "./firing.ts";
 
 /** Vercel terminates a function after five minutes unless it sets `maxDuration`. */
 const DEFAULT_LIMIT_MS = 5 * MINUTE_MS;
-/** The lock must not expire before the function ends, regardless of `maxDuration`. */
+/** The lock must outlast the function even if Vercel doesn't report its deadline. A later deadline extends this. */
 export const LOCK_AT_MOST_FOR_MS = 30 * MINUTE_MS;
 
 const ADVICE =

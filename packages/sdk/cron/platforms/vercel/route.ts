@@ -21,8 +21,9 @@ import { watchNext } from "./watch-next.ts";
  * route responds like {@link answerFor}. If the database can't be used, it returns a 503 or 500 with the reason.
  *
  * `run.signal` aborts up to 5 seconds before the function's deadline, unless you set `lockAtMostForMs` (default 30
- * minutes) or `waitMs`. If Vercel doesn't report a deadline, 5 minutes is assumed. `missedAfterMs` defaults to how late
- * Vercel may start: 16 minutes for a schedule, 61 for a daily job under `crons`, and 2 for other `crons` jobs.
+ * minutes, or until a later deadline) or `waitMs`. If Vercel doesn't report a deadline, 5 minutes is assumed.
+ * `missedAfterMs` defaults to how late Vercel may start: 16 minutes for a schedule, 61 for a daily job under `crons`,
+ * and 2 for other `crons` jobs.
  *
  * @param job - The job name. If the route serves multiple jobs, pass a function, which receives the route's arguments
  * after the secret is verified. Each name has its own lock, history, and status, and all share the options. If the
