@@ -35,7 +35,10 @@ interface PlatformOptions {
    * other zones. Default: UTC.
    */
   readonly timeZone?: string;
-  /** What to do while another occurrence is running: skip this one, queue it, or allow both. Default: `queue`. */
+  /**
+   * What to do while another occurrence is running: skip this one, queue it, or allow both. With `withEventBridge`, an
+   * invocation that `skip` skips succeeds, so Lambda doesn't retry it. Default: `queue`.
+   */
   readonly overlap?: "skip" | "queue" | "allow";
   /** What to do if this occurrence is running elsewhere: skip it or wait for its result. Default: `wait`. */
   readonly whenRunning?: "skip" | "wait";

@@ -115,7 +115,7 @@ onEveryEngine("withEventBridge", (f) => {
     [{}, 1, "To wait longer"],
     [{ waitMs: MINUTE_MS }, 0, "Lower waitMs"],
     [{ waitMs: MINUTE_MS }, 1, "Lower waitMs"],
-    [{ overlap: "skip" }, 1, "set overlap to 'queue'"],
+    [{ whenRunning: "skip" }, 0, "set whenRunning to 'wait'"],
   ])("with %j, explains a lock held by the run from %i minutes ago", async (options, minutesAgo, advice) => {
     const [started, finish] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
     const work = () => Promise.all([started.resolve(), finish.promise]);

@@ -38,7 +38,8 @@ export interface LambdaContext {
  *
  * The invocation fails, so that Lambda retries it, if the handler throws or returns a `statusCode` that is a 5xx or a
  * temporary rejection such as 429. It also fails if the database is unavailable, or if another run holds the lock for
- * more than half of the remaining time.
+ * more than half of the remaining time or until `schedule` next fires. With `overlap: "skip"`, an invocation that finds
+ * another occurrence running returns `undefined` instead.
  *
  * @param job - The job's name. Give each function its own. If one rule invokes the function with different inputs, pass
  *   a function of the handler's arguments that returns a name for each. The invocation fails if it returns no name, or
@@ -87,14 +88,15 @@ export function withEventBridge<
         'withEventBridge\'s job name function returned no name, or one containing "undefined" or "null". Check that ' +
           "the event has the expected fields.",
       );
-    const { occurrence, origin } = await describeInvocation(name, event, context.awsRequestId);
+    const { occurrence, origin, scheduledAt } = await describeInvocation(name, event, context.awsRequestId);
     const knownLimit = { ms: context.getRemainingTimeInMillis(), setting: "the function's timeout" };
+    // With the default `waitMs` from `createHandler`, the call would wait for nearly all of a short timeout, then start
+    // work that can't finish. Waiting past the next run would let a slow job build a backlog.
+    const waitMs = Math.floor(Math.min(knownLimit.ms / 2, untilNextRateMs(options.schedule, scheduledAt)));
     const background: Promise<unknown>[] = [];
     const firing = {
       client: { host: "lambda", waitUntil: (work: Promise<unknown>) => void background.push(work) },
-      // With the default `waitMs` from `createHandler`, the call would wait for nearly all of a short timeout, then
-      // start work that can't finish.
-      run: { ...platform.run, job: name, occurrence, waitMs: Math.floor(knownLimit.ms / 2) },
+      run: { ...platform.run, job: name, occurrence, waitMs },
       origin,
       knownLimit,
     };
@@ -106,7 +108,7 @@ export function withEventBridge<
           // `finally` block waits for it while there's time.
           if (!isUnsuccessfulResponse(result)) resolve(result);
           return result;
-        }).then((outcome) => requireDone(checkWait(outcome, options)));
+        }).then((outcome) => checkOutcome(outcome, options));
         background.push(
           delivered.then((done) => resolve("result" in done ? done.result : undefined), reject),
         );
@@ -131,22 +133,26 @@ function checkOptions(options: CronHandlerOptions): CronHandlerOptions {
   return unscheduled;
 }
 
-/**
- * Throws if the wait for another run timed out. `requireDone` would also throw, but its error advises turning on
- * waiting, which is already the default here.
- */
-function checkWait(
+/** Throws if Lambda should retry the invocation. */
+function checkOutcome(
   outcome: Outcome<unknown>,
   { overlap, whenRunning }: CronHandlerOptions,
 ): Outcome<unknown> {
   const why = outcome.outcome === "skipped" && outcome.why;
-  if ((why === "overlap" && overlap !== "skip") || (why === "running" && whenRunning !== "skip"))
+  // The app chose to drop this run. Failing would raise alarms and send its event to the dead-letter queue.
+  if (why === "overlap" && overlap === "skip") {
+    console.info(`holdfast: skipped ${outcome.job} ${outcome.occurrence}: another run holds the job's lock.`);
+    return outcome;
+  }
+  // `requireDone` would also throw, but its error advises turning on waiting, which is already the default here.
+  if (why === "overlap" || (why === "running" && whenRunning !== "skip"))
     throw new HoldfastError(
       "timeout",
       `timed out waiting for another run of the job ${JSON.stringify(outcome.job)}, so the handler didn't start. To ` +
-        "wait longer, increase the Lambda function's timeout. If you set waitMs, increase that too.",
+        "wait longer, increase the Lambda function's timeout. If you set waitMs or schedule, also set a longer " +
+        "waitMs. To drop overlapping runs without failing, set overlap to 'skip'.",
     );
-  return outcome;
+  return requireDone(outcome);
 }
 
 /** Background work can add more background work. */
