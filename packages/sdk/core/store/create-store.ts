@@ -102,7 +102,10 @@ export function storeOver(transport: Transport, { clock, retry, timeoutMs, acks 
       options.onSend?.();
       const commands = next ? [command, next(limitMs)] : [command];
       const sent = await withTimeLimit(clock, limitMs, options, (signal) => send(commands, signal, onResend));
-      return withHost("retry" in sent ? sent : combineOutcomes(sent), transport.host);
+      return withHost(
+        "retry" in sent ? sent : combineOutcomes(sent, options.mayReturnQueued),
+        transport.host,
+      );
     };
     return withRetries(
       clock,

@@ -4,6 +4,14 @@ import type { Reply } from "./store.ts";
 /** The reply to a command: its result or the server's error message. */
 export type CommandReply = { readonly result: Reply } | { readonly error: string };
 
+/**
+ * Whether a reply is Redis's `QUEUED`. A proxy that pools connections can put a command into another client's open
+ * transaction. The command then runs, but its real reply is lost.
+ */
+export function isQueued(reply: object | undefined): boolean {
+  return (reply as { result?: unknown } | undefined)?.result === "QUEUED";
+}
+
 export type Replies = readonly [reply: CommandReply, next?: CommandReply | undefined];
 
 /** Returns the follow-up command to send on the same connection, given the attempt's time limit. */

@@ -57,8 +57,9 @@ export async function runScript(
       script.acknowledged &&
       acks &&
       (await acks.begin((command, next) => request(command, options, started, next), traits));
+    const sendOptions = script.isBuiltIn ? options : { ...options, mayReturnQueued: true };
     const send = (verb: string, text: string) =>
-      request([verb, text, String(keys.length), ...keys, ...args], options, started, ack?.command);
+      request([verb, text, String(keys.length), ...keys, ...args], sendOptions, started, ack?.command);
 
     const following = isLoaded() ? undefined : loading.follow();
     if (following) await following;

@@ -7,7 +7,7 @@ import {
   UnacknowledgedError,
 } from "../errors.ts";
 import { redact } from "./redact.ts";
-import type { Replies, SendOutcome } from "./replies.ts";
+import { isQueued, type Replies, type SendOutcome } from "./replies.ts";
 import type { TryOutcome } from "./retry.ts";
 
 interface Rule {
@@ -142,6 +142,10 @@ export function findRetryReason(line: string): Rule["retry"] {
   return rule ? rule.retry : "status";
 }
 
+export function isUnknownError(line: string): boolean {
+  return !classify(line);
+}
+
 export function findRefusalReason(line: string): RefusalReason | undefined {
   return classify(line)?.reason;
 }
@@ -160,8 +164,13 @@ export function refusesAllCommands(line: string): boolean {
  * Decides whether to retry, given the outcomes of a command and the follow-up command sent with it. If the server
  * returned a retryable error but no attempts remain, that error (`otherwise`) becomes the response.
  */
-export function combineOutcomes([first, next]: readonly SendOutcome[]): TryOutcome<Replies> {
+export function combineOutcomes(
+  [first, next]: readonly SendOutcome[],
+  mayReturnQueued = false,
+): TryOutcome<Replies> {
   if (!first) return { retry: "network", text: "there was no reply" };
+  if ((isQueued(first) && !mayReturnQueued) || isQueued(next))
+    return { retry: "network", text: "the reply was QUEUED", isOutage: false };
   if ("retry" in first) return first;
   const retry = "error" in first && findRetryReason(first.error);
   if (retry) return { retry, otherwise: [first] };

@@ -1,12 +1,16 @@
 import type { Redis } from "@upstash/redis";
+import { type Clock, systemClock } from "../../core/clock.ts";
+import { HoldfastError } from "../../core/errors.ts";
 import { parseUrl } from "../../core/parse-url.ts";
-import { cloudflareError } from "../../core/store/cloudflare-error.ts";
+import { cloudflareError, isOutageStatus } from "../../core/store/cloudflare-error.ts";
 import {
+  type Answer,
   checkEncrypted,
   createStore,
   fetchFailure,
   restListen,
   restReplies,
+  retryAfterMs,
   type SendOutcome,
   type Sent,
   type Store,
@@ -18,6 +22,7 @@ import {
 } from "../../core/store/index.ts";
 import { notConfigured } from "../../core/store/not-configured.ts";
 import { withExplanation, withoutToken } from "../../core/store/redact.ts";
+import { type Endpoint, findHiddenStatus } from "./hidden-status.ts";
 import { passOnSyncToken, type SyncingRequester, sendsSyncToken } from "./sync-token.ts";
 
 /** Timeout, retry, and replica acknowledgment options. The client's own retries count toward the timeout. */
@@ -31,6 +36,9 @@ export type UpstashStoreOptions = StoreTiming;
  * Unless you set `readYourWrites: false`, a holder that reads through this client sees the previous holder's writes,
  * even from a replica. To guarantee this, waiters confirm even short leases, which costs a round trip.
  *
+ * The client's errors omit the HTTP status. After an unrecognized error, the store sends a `PING` directly to the
+ * client's URL to find out whether the server is down.
+ *
  * The client's `signal` doesn't abort lock requests, because releases must reach the server.
  *
  * @param redis - A client, version 1.34.5 or later, from any of the package's entry points.
@@ -42,13 +50,15 @@ export type UpstashStoreOptions = StoreTiming;
  */
 export function upstashStore(redis: UpstashRedis, options: UpstashStoreOptions = {}): Store {
   const requester = findRequester(redis);
+  const endpoint = findEndpoint(requester);
   const store = createStore(
     {
       maker: "upstashStore",
       check: () => checkCredentials(requester),
-      send: sendOver(requester),
+      send: sendOver(requester, options?.clock ?? systemClock),
       opensConnections: true,
       ...describeServer(requester),
+      listen: endpoint && restListen(endpoint.fetch, endpoint.url, endpoint.token),
       scan: scanBy,
     },
     options,
@@ -108,7 +118,7 @@ function findToken(requester: Requester): string {
 }
 
 /** `fetch` errors other than network failures are rethrown. */
-function sendOver(requester: Requester): Transport["send"] {
+function sendOver(requester: Requester, clock: Clock): Transport["send"] {
   return async (commands, signal) => {
     const [single = [], ...others] = commands;
     const request = others.length > 0 ? { path: ["pipeline"], body: commands } : { body: single };
@@ -118,9 +128,22 @@ function sendOver(requester: Requester): Transport["send"] {
       passOnSyncToken(requester);
       return withoutToken(restReplies(answer, commands.length) ?? [NOT_THE_PROTOCOL], token);
     } catch (thrown) {
-      return withoutToken([decodeError(thrown, { token, body: JSON.stringify(commands) })], token);
+      const outcome = decodeError(thrown, { token, body: JSON.stringify(commands) });
+      const endpoint = findEndpoint(requester);
+      const response =
+        endpoint && "error" in outcome && (await findHiddenStatus(endpoint, outcome.error, signal()));
+      return withoutToken([response ? decodeStatus(response, clock) : outcome], token);
     }
   };
+}
+
+/** Handles a failure's status as `restStore` does. */
+function decodeStatus({ status, headers }: Answer, clock: Clock): SendOutcome {
+  const text = `HTTP ${status}`;
+  if (status === 401 || status === 403)
+    throw new HoldfastError("unauthorized", `the store returned ${text}: check the REST token.`);
+  const afterMs = retryAfterMs(headers.get("retry-after"), clock);
+  return { retry: "status", text, isOutage: isOutageStatus(status), afterMs };
 }
 
 const NOT_THE_PROTOCOL = {
@@ -147,25 +170,27 @@ interface HttpClient {
   readonly options?: { readonly backend?: string };
 }
 
+function describeServer(requester: Requester): Pick<Transport, "host" | "traits"> {
+  const url = parseUrl((requester as HttpClient).baseUrl ?? "");
+  return url ? { host: url.host, traits: traitsOf(url.origin + url.pathname) } : {};
+}
+
 /**
- * Describes the server, including how to subscribe with the client's URL and token. A custom requester has no URL, so
+ * Returns the client's URL and token, for requests that can't go through the client. A custom requester has no URL, so
  * its waiters poll.
  *
  * The client's own `Subscriber` isn't used. It doesn't report a dropped stream, so waiters would keep relying on a dead
  * one. It also logs errors to the console. And it parses messages as JSON, which alters notifications or, in 1.34.5,
  * drops them.
  */
-function describeServer(requester: Requester): Pick<Transport, "host" | "listen" | "traits"> {
+function findEndpoint(requester: Requester): Endpoint | undefined {
   const { baseUrl = "", options } = requester as Requester & HttpClient;
   const url = parseUrl(baseUrl);
-  if (!url) return {};
-  const { host, origin, pathname, search, hash, username, password } = url;
-  const traits = traitsOf(origin + pathname);
   const token = findToken(requester);
-  // Without a token, or if a channel can't be appended to the URL, omit `listen` so that waiters poll.
-  if (!token || search || hash || username || password) return { host, traits };
+  // A channel can't be appended to a URL with these parts.
+  if (!url || !token || url.search || url.hash || url.username || url.password) return undefined;
   // On Fastly, `fetch` needs a back end. Other platforms ignore the option.
   const backend = options?.backend && { backend: options.backend };
   const fetch: typeof globalThis.fetch = (input, init) => globalThis.fetch(input, { ...init, ...backend });
-  return { host, traits, listen: restListen(fetch, baseUrl, token) };
+  return { fetch, url: baseUrl, token };
 }

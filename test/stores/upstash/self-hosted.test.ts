@@ -1,0 +1,118 @@
+import { Redis } from "@upstash/redis";
+import { Redis as OldestRedis } from "upstash-redis-oldest";
+import { describe, expect, test, vi } from "vitest";
+import { createScript } from "../../../packages/dev/testing/contract/clients.ts";
+import { createLocks, type LockEvent, restStore, type Store } from "../../../packages/sdk/core/index.ts";
+import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
+import { serve } from "../../support/serve.ts";
+import { testSrh } from "../../support/srh.ts";
+
+// Tests how the REST stores handle the failures of a self-hosted server.
+
+const srh = testSrh();
+const SOON = { timeout: 10_000 };
+const FAST = { retry: { minDelayMs: 1, maxDelayMs: 10 } };
+/** The first attempt and the default three retries. */
+const FEW_TRIES = 4;
+
+type Address = { readonly url: string; readonly token: string };
+const STORES: [string, (address: Address) => Store][] = [
+  ["restStore", ({ url, token }) => restStore({ url, token, ...FAST })],
+  ["upstashStore", ({ url, token }) => upstashStore(new Redis({ url, token }), FAST)],
+  ["upstashStore 1.34.5", ({ url, token }) => upstashStore(new OldestRedis({ url, token }) as never, FAST)],
+];
+
+const isScript = ([name]: readonly unknown[]) => String(name).startsWith("EVAL");
+const scriptsSent = () => srh().received.filter(isScript).length;
+
+describe.each(STORES)("%s", (_, makeStore) => {
+  async function recoverAfterManyTries(): Promise<void> {
+    const before = scriptsSent();
+    await vi.waitFor(() => expect(scriptsSent()).toBeGreaterThan(before + 3 * FEW_TRIES), SOON);
+    srh().isRedisDown = false;
+  }
+
+  test("acquires a lock once Redis is back from a restart", async () => {
+    srh().isRedisDown = true;
+    const locks = createLocks({ store: makeStore(srh()) });
+    const [lease] = await Promise.all([locks.acquire(crypto.randomUUID()), recoverAfterManyTries()]);
+    expect(await lease.release()).toBe("released");
+  });
+
+  test.each([
+    [502, { error: "Bad Gateway" }],
+    [503, { message: "no healthy upstream" }],
+    [503, { error: "ERR the engine is not responding" }],
+    [429, { error: "Slow down" }],
+  ])("retries until the wait ends after HTTP %i with %j", async (status, body) => {
+    await using proxy = await serve((_, response) => response.writeHead(status).end(JSON.stringify(body)));
+    const caller = new AbortController();
+    const onEvent = (event: LockEvent) => {
+      if (event.type === "retried" && event.attempt > 3 * FEW_TRIES) caller.abort("still retrying");
+    };
+    const locks = createLocks({ store: makeStore({ url: proxy.url, token: "a-token" }), onEvent });
+    await expect(locks.acquire("a", { signal: caller.signal })).rejects.toBe("still retrying");
+  });
+
+  test("fails with unauthorized after one attempt if the token is wrong", async () => {
+    const store = makeStore({ url: srh().url, token: "wrong-token" });
+    const running = store.run(await createScript("return 1"), [], [], { patienceMs: 60_000 });
+    await expect(running).rejects.toMatchObject({ code: "unauthorized" });
+    expect(scriptsSent()).toBe(1);
+  });
+
+  test("gives up without waiting if the path is wrong or the script fails", async () => {
+    const script = await createScript("return redis.error_reply('cannot connect the dots')");
+    for (const url of [`${srh().url}/wrong`, srh().url]) {
+      const onRetry = vi.fn();
+      const running = makeStore({ ...srh(), url }).run(script, [], [], { patienceMs: 60_000, onRetry });
+      await expect(running).rejects.toMatchObject({ name: "HoldfastError" });
+      expect(onRetry.mock.calls.length).toBeLessThan(FEW_TRIES);
+    }
+  });
+
+  test("acquires, updates, and lists as usual if a reply is QUEUED", async () => {
+    const locks = createLocks({ store: makeStore(srh()), namespace: crypto.randomUUID() });
+    const increment = () => locks.update(key, (count) => String(Number(count) + 1), { valueTtlMs: 60_000 });
+    const key = crypto.randomUUID();
+    // Load the scripts, so that the queued commands really run.
+    await increment();
+    await (await locks.acquire("queued")).release();
+
+    srh().queueNext(isScript);
+    const lease = await locks.acquire("queued");
+    srh().queueNext(([name]) => name === "SCAN");
+    expect((await locks.list()).locks).toContainEqual(
+      expect.objectContaining({ name: "queued", lastFence: lease.fence }),
+    );
+    let scripts = 0;
+    srh().queueNext((command) => isScript(command) && ++scripts === 2);
+    await increment();
+    expect(await new Redis({ url: srh().url, token: srh().token }).get(key)).toBe(2);
+  });
+
+  test("returns QUEUED if that's what the caller's own script or value says", async () => {
+    const store = makeStore(srh());
+    const key = crypto.randomUUID();
+    const script = await createScript("redis.call('INCR', KEYS[1]) return 'QUEUED'");
+    expect(await store.run(script, [key], [])).toBe("QUEUED");
+    const locks = createLocks({ store });
+    const update = vi.fn((_: string | null) => "QUEUED");
+    for (let i = 0; i < 2; i++) await locks.update(key, update, { valueTtlMs: 60_000 });
+    expect(update.mock.calls.map(([value]) => value)).toEqual(["1", "QUEUED"]);
+  });
+});
+
+test("upstashStore keeps retrying if only requests that bypass the client's middleware are rejected", async () => {
+  await using firewall = await serve((_, response) => response.writeHead(403).end('{"error":"Blocked"}'));
+  const redis = new Redis({ url: firewall.url, token: "a-token" });
+  const { client } = new Redis({ url: srh().url, token: srh().token }) as unknown as {
+    client: { request(request: unknown): Promise<never> };
+  };
+  redis.use((request) => client.request(request));
+  srh().isRedisDown = true;
+  const onRetry = () => {
+    srh().isRedisDown = false;
+  };
+  expect(await upstashStore(redis, FAST).run(await createScript("return 1"), [], [], { onRetry })).toBe(1);
+});
