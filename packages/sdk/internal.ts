@@ -26,8 +26,10 @@ export { cloudflareError } from "./core/store/cloudflare-error.ts";
 export { isTcpUrl } from "./core/store/credentials.ts";
 export { networkFailure } from "./core/store/fetch-failure.ts";
 export { safeErrorMessage, withExplanation } from "./core/store/redact.ts";
+export { isQueued } from "./core/store/replies.ts";
 export { REFUSES_KEY_LOCKING } from "./core/store/script-runner.ts";
 export { findRefusalReason } from "./core/store/server-error.ts";
+export { NoStreamsError } from "./core/store/subscribe.ts";
 export { withTimeLimit } from "./core/store/time-limit.ts";
 export {
   type Credentials,
@@ -63,3 +65,4 @@ export type { FoundJob } from "./runs/commands/replies.ts";
 export type { ForgetAsk } from "./runs/commands/task-commands.ts";
 export { type InspectsLocks, inspectLocks, type LockState } from "./runs/commands/task-reader.ts";
 export { backendContext } from "./runs/context.ts";
+export { findHiddenStatus } from "./stores/upstash/hidden-status.ts";

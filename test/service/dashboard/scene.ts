@@ -7,6 +7,7 @@ import { createLocks, foundQuorum, restStore } from "../../../packages/sdk/core/
 import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { chromiumPath } from "../../../scripts/system-packages.ts";
 import { startChromium } from "../../support/chromium.ts";
+import { startSrh } from "../../support/srh.ts";
 import { startWorker } from "../../support/worker.ts";
 
 // Dashboard fixtures: Chromium, plus the Worker in workerd with a real engine.
@@ -71,6 +72,7 @@ async function startScene(stack: AsyncDisposableStack) {
     /** Deletes all data. */
     clear: () => gateway.command("FLUSHALL"),
     overNodes: () => startNodes(gateway.url),
+    overSrh: startOverSrh,
   };
 }
 
@@ -93,6 +95,25 @@ async function startNodes(url: string) {
   return {
     url: worker.url,
     nodes,
+    call: caller(worker.url),
+    [Symbol.asyncDispose]: () => owned.disposeAsync(),
+  };
+}
+
+/** Starts a second service on a self-hosted REST server. */
+async function startOverSrh() {
+  await using stack = new AsyncDisposableStack();
+  const srh = stack.use(await startSrh());
+  const worker = await startWorker({
+    UPSTASH_REDIS_REST_URL: srh.url,
+    UPSTASH_REDIS_REST_TOKEN: srh.token,
+    HOLDFAST_API_KEY: OPERATOR,
+  });
+  stack.defer(() => worker.stop());
+  const owned = stack.move();
+  return {
+    url: worker.url,
+    srh,
     call: caller(worker.url),
     [Symbol.asyncDispose]: () => owned.disposeAsync(),
   };

@@ -2,7 +2,7 @@ import { perRequest } from "../request-scope.ts";
 import { postRequest } from "./exchange.ts";
 import type { CommandReply } from "./replies.ts";
 import type { Reply } from "./store.ts";
-import type { Listen } from "./subscribe.ts";
+import { type Listen, NoStreamsError } from "./subscribe.ts";
 
 /** Maximum concurrent streams per store, each with its own connection. Additional waiters poll. */
 const MAX_STREAMS = 500;
@@ -27,20 +27,27 @@ export function restListen(fetch: typeof globalThis.fetch, url: string, token: s
     if (streams.size >= MAX_STREAMS) return;
     streams.add(signal);
     try {
-      const { ok, body } = await fetch(
-        joinUrl(url, `subscribe/${channel}`),
-        postRequest(headers, "[]", signal),
-      );
+      const response = await fetch(joinUrl(url, `subscribe/${channel}`), postRequest(headers, "[]", signal));
       const prefix = `message,${channel},`;
       const onData = (data: string) => {
         if (data.startsWith(prefix)) onMessage(data.slice(prefix.length));
         else if (data.startsWith(`subscribe,${channel},`)) ready();
       };
-      if (ok && body) await readEventStream(body, onData, signal);
+      if (response.ok && response.body) await readEventStream(response.body, onData, signal);
+      return offersNoStreams(response) ? NoStreamsError : undefined;
     } finally {
       streams.delete(signal);
     }
   };
+}
+
+/**
+ * Servers without `/subscribe` return 404, reject the request, or run it as a plain command and return JSON. A wrong
+ * token or a temporary failure says nothing about what the server offers.
+ */
+function offersNoStreams({ status, headers }: Response): boolean {
+  if (status >= 500) return status === 501;
+  return ![401, 408, 429].includes(status) && !headers.get("content-type")?.includes("event-stream");
 }
 
 /**

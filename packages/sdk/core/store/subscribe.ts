@@ -16,6 +16,14 @@ export interface ListenEvents {
  */
 export type Listen = (channel: string, events: ListenEvents, signal: AbortSignal) => Promise<unknown>;
 
+/**
+ * The server responded but doesn't offer subscriptions, at least to this token. Unlike an outage, this is permanent. A
+ * `Listen` function reports it by resolving with this class.
+ */
+export class NoStreamsError extends HoldfastError {
+  static override readonly kind: string = "NoStreamsError";
+}
+
 export function subscribeBy(clock: Clock, timeoutMs: number, listen: Listen): Subscribe {
   return (channel, onMessage, signal) =>
     new Promise((resolve, reject) => {
@@ -25,12 +33,13 @@ export function subscribeBy(clock: Clock, timeoutMs: number, listen: Listen): Su
       const closed = new Promise<void>((done) => {
         close = done;
       });
-      const end = () => {
+      const end = (outcome?: unknown) => {
         clock.clearTimeout(timer);
         unsubscribe();
         controller.abort();
         close();
-        reject(new HoldfastError("unavailable", "the lock store did not accept the subscription."));
+        const Failure = outcome === NoStreamsError ? NoStreamsError : HoldfastError;
+        reject(new Failure("unavailable", "the lock store did not accept the subscription."));
       };
       const timer = clock.setTimeout(end, timeoutMs);
       const unsubscribe = onAbort(signal, end);

@@ -49,7 +49,8 @@ export const operationRoutes = {
   wakeUps: route("post", "/v1/wake-ups", "streamWakeUps", "Subscribe to wake-ups", {
     description:
       "Notifies clients waiting in a queue (see `inQueue`). No messages are missed after the `open` event. Each " +
-      "`wake-up` event carries one message: `granted <nonce> <fence> <store time> <claim window>`, `first <nonce> <ms until the current lease ends>` or `ask`.",
+      "`wake-up` event carries one message: `granted <nonce> <fence> <store time> <claim window>`, `first <nonce> <ms until the current lease ends>` or `ask`. " +
+      "Returns 422 on a quorum or if the database doesn't offer subscriptions. In that case, poll by resending the acquire request.",
     ...needs("locks:acquire", "Streams"),
     request: { body: body(holding.wakeUpsBody) },
     responses: { 200: stream("Server-sent events.") },

@@ -1,3 +1,4 @@
+import { NoStreamsError } from "@holdfast/sdk/internal";
 import type { LockEventBody } from "../../protocol/index.ts";
 import type { Service } from "../instance/service.ts";
 import { perService } from "../instance/service.ts";
@@ -8,6 +9,8 @@ const MAX_COUNT = 2000;
 const BEAT_MS = 1000;
 /** A subscriber is presumed dead after this long without a heartbeat. A read is presumed dead if it takes this long. */
 const GONE_MS = 5000;
+/** Without a subscription, a read is due this soon. Followers check once a second, so each check finds one due. */
+const POLLED_READ_MS = 900;
 
 /**
  * Buffers recent history events for all followers (open event streams) in this instance. At any time, one follower
@@ -23,6 +26,8 @@ export class Feed {
   last: string | undefined;
   #hasUnread = false;
   #readAt = Date.now();
+  /** Whether the database has no event streams, so nothing announces new events. */
+  #isPolled = false;
   /**
    * Each subscriber's last heartbeat. There can be more than one, because a subscriber whose heartbeat is late gets
    * replaced while it's still subscribed.
@@ -42,7 +47,8 @@ export class Feed {
 
   /**
    * Subscribes on behalf of all followers. If the database closes the subscription, this calls `end`, which must abort
-   * the `ending` signal.
+   * the `ending` signal. If the database has no event streams, the followers poll, and this one still counts as the
+   * subscriber so that the others don't try too.
    */
   async listen(wake: () => void, ending: AbortSignal, end: () => void): Promise<void> {
     const isSubscribed = this.#listeners.has(ending);
@@ -59,8 +65,11 @@ export class Feed {
       this.#hasUnread = true;
       wake();
     };
-    const { closed } = await this.#service.store.subscribe(this.#key, hear, ending);
-    void closed.then(end);
+    const subscription = await this.#service.store.subscribe(this.#key, hear, ending).catch((error) => {
+      if (!(error instanceof NoStreamsError)) throw error;
+    });
+    this.#isPolled = !subscription;
+    void subscription?.closed.then(end);
     // Events may have been missed while there was no subscriber.
     if (this.last !== undefined) this.#hasUnread = true;
     else this.#from = this.last = await latestId(this.#service, this.#key);
@@ -73,7 +82,8 @@ export class Feed {
   isDue(last: string, keepAliveMs: number): boolean {
     const now = Date.now();
     const isRead = now - this.#readingSince < GONE_MS;
-    return !isRead && !this.#hasAfter(last) && (this.#hasUnread || now - this.#readAt >= keepAliveMs);
+    const maxAgeMs = this.#isPolled ? POLLED_READ_MS : keepAliveMs;
+    return !isRead && !this.#hasAfter(last) && (this.#hasUnread || now - this.#readAt >= maxAgeMs);
   }
 
   async read(): Promise<void> {

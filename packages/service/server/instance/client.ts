@@ -1,6 +1,7 @@
+import { findHiddenStatus, isQueued } from "@holdfast/sdk/internal";
 import { Redis, type Requester, type UpstashRequest } from "@upstash/redis/cloudflare";
 import { describeErrorPage, describeFetchError } from "../outbound.ts";
-import { type Command, DatabaseUnavailable } from "./database.ts";
+import { type Command, DatabaseUnavailable, TIMEOUT_MS } from "./database.ts";
 
 export type CommandReply = { readonly result?: unknown; readonly error?: string };
 
@@ -26,7 +27,7 @@ export class RedisClient extends Redis {
     });
     this.address = { url, token };
     if (requester) this.client = requester;
-    else explainFailures(this.client, this.address);
+    else wrapRequests(this.client, this.address);
   }
 
   async sendAll(commands: readonly Command[]): Promise<CommandReply[]> {
@@ -36,19 +37,41 @@ export class RedisClient extends Redis {
   }
 }
 
-/**
- * Converts failed database requests to `Problem` errors. This happens here because redacting the error message requires
- * knowing what was sent.
- */
-function explainFailures(client: Requester, { url = "", token }: Address): void {
+/** Every request passes through here, including batches, so call sites needn't handle differences between servers. */
+function wrapRequests(client: Requester, address: Address): void {
   const send = client.request.bind(client);
-  client.request = <Result>(request: UpstashRequest) =>
-    send<Result>(request).catch((error: Error) => {
-      // The server's own error, which `databaseProblem` classifies.
-      if (error.name === "UpstashError") throw error;
-      // These errors quote the response body.
-      if (error.name === "UpstashJSONParseError" || error.name === "SyntaxError")
-        throw new DatabaseUnavailable(describeErrorPage(error.message));
-      throw new DatabaseUnavailable(describeFetchError(error, url, token, JSON.stringify(request.body)));
+  client.request = async <Result>(request: UpstashRequest) => {
+    const body = toStrings(request.body);
+    const response = await send<Result>({ ...request, body }).catch(async (error: Error) => {
+      throw await explainFailure(error, address, body);
     });
+    // None of the service's values is this word, so the real reply was lost.
+    if ([response].flat().some(isQueued)) throw new DatabaseUnavailable("the reply was QUEUED");
+    return response;
+  };
+}
+
+/** Some servers parse JSON numbers as floats, and then pass a large integer to Redis as `6.048e+08`. */
+function toStrings(part: unknown): unknown {
+  if (Array.isArray(part)) return part.map(toStrings);
+  return typeof part === "number" ? String(part) : part;
+}
+
+/**
+ * Converts a failed database request to a `Problem`, unless it's the server's own error, which `databaseProblem`
+ * classifies. This happens here because redacting the error message requires knowing what was sent.
+ */
+async function explainFailure(
+  error: Error,
+  { url = "", token = "" }: Address,
+  body: unknown,
+): Promise<Error> {
+  // These errors quote the response body.
+  if (error.name === "UpstashJSONParseError" || error.name === "SyntaxError")
+    return new DatabaseUnavailable(describeErrorPage(error.message));
+  if (error.name !== "UpstashError")
+    return new DatabaseUnavailable(describeFetchError(error, url, token, JSON.stringify(body)));
+  const [line = ""] = error.message.split(", command was: ", 1);
+  const response = await findHiddenStatus({ fetch, url, token }, line, AbortSignal.timeout(TIMEOUT_MS));
+  return response && response.status >= 500 ? new DatabaseUnavailable(`HTTP ${response.status}`) : error;
 }

@@ -38,7 +38,7 @@ export function newerFormat(what: string): Problem {
   );
 }
 
-const TIMEOUT_MS = 3000;
+export const TIMEOUT_MS = 3000;
 
 /**
  * Awaits a Redis reply with a timeout. Converts the Redis client's errors to `Problem` errors, because the originals

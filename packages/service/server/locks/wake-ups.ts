@@ -1,4 +1,5 @@
 import { latchNameOf } from "@holdfast/sdk/commands";
+import { NoStreamsError } from "@holdfast/sdk/internal";
 import { checkName } from "../accounts/rights.ts";
 import type { Handler } from "../instance/context.ts";
 import { Problem } from "../problem.ts";
@@ -12,14 +13,20 @@ export const wakeUps: Handler<"wakeUps"> = async (c, { body: { channel } }) => {
   const latch = latchNameOf(channel);
   if (latch !== undefined) checkName(c, latch);
   const { subscribe } = connect(c);
-  if (!subscribe)
-    throw new Problem(
-      "invalid-argument",
-      "Quorum (multi-node) locks do not support wake-up channels. Retry the acquire request after retryInMs.",
-    );
+  if (!subscribe) throw unsupported("Quorum (multi-node) locks do not support wake-up channels.");
   const stream = createEventStream(c);
   // The client only receives this once the subscription succeeds.
   stream.send("open", "");
-  const { closed } = await subscribe(channel, (message) => stream.send("wake-up", message), stream.ending);
+  const forward = (message: string) => stream.send("wake-up", message);
+  const { closed } = await subscribe(channel, forward, stream.ending).catch((error: unknown) => {
+    throw error instanceof NoStreamsError
+      ? unsupported("The database does not support or allow subscriptions.")
+      : error;
+  });
   return stream.respond(() => closed);
 };
+
+/** Not a 503, because nothing is down: clients fall back to polling. */
+function unsupported(reason: string): Problem {
+  return new Problem("invalid-argument", `${reason} Retry the acquire request after retryInMs.`);
+}

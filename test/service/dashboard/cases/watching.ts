@@ -16,6 +16,23 @@ test("a lock appears when acquired, and disappears when released", async ({ scen
   await row.waitFor({ state: "detached" });
 });
 
+test("updates stay live on a database without event streams, and resume after it restarts", async ({
+  scene,
+  visit,
+  page,
+}) => {
+  await using service = await scene.overSrh();
+  await visit.signIn({ at: service.url });
+  const live = page.getByText("Live", { exact: true });
+  await live.waitFor();
+  await service.call("POST", "/v1/locks/polled/acquire", { ttlMs: 600_000, waitMs: 0 });
+  await page.getByRole("row").filter({ hasText: "polled" }).waitFor();
+  service.srh.isRedisDown = true;
+  await page.getByText("Reconnecting").waitFor();
+  service.srh.isRedisDown = false;
+  await live.waitFor();
+});
+
 test("the queue says whose key waits", async ({ scene, visit, page }) => {
   const { owner } = await scene.acquire("queue:named");
   const { key } = (await scene.call("POST", "/v1/keys", { label: "importer", scopes: ["locks:acquire"] }))

@@ -1,0 +1,131 @@
+import type { Hono } from "hono";
+import { expect, test, vi } from "vitest";
+import { createClient } from "../../packages/sdk/client/index.ts";
+import { lockService, type ServiceEvent } from "../../packages/service/server/index.ts";
+import {
+  AS_OPERATOR,
+  complete,
+  expectProblem,
+  lockApp,
+  OPERATOR,
+  readerOf,
+  SOON,
+  send,
+} from "../../packages/service/server/test-service.ts";
+import { serve } from "../support/serve.ts";
+import { testSrh } from "../support/srh.ts";
+
+// Tests the lock service on a self-hosted REST server, which has no event streams.
+
+const srh = testSrh();
+const WAKE_UPS = { body: { channel: `wake:${"w".repeat(22)}` } };
+
+function startService(url = srh().url) {
+  const trouble: ServiceEvent[] = [];
+  const service = lockApp({
+    redis: { url, token: srh().token },
+    namespace: crypto.randomUUID(),
+    operatorKey: OPERATOR,
+    onEvent: (event) => void (event.type === "trouble" && trouble.push(event)),
+  });
+  return { service, app: service.app, trouble };
+}
+
+async function follow(app: Hono) {
+  const { status, body } = await app.request("/v1/events", AS_OPERATOR);
+  expect(status).toBe(200);
+  const stop = new AbortController();
+  const chunks: Uint8Array[] = [];
+  const sink = new WritableStream<Uint8Array>({ write: (chunk) => void chunks.push(chunk) });
+  const ended = body?.pipeTo(sink, { signal: stop.signal }).catch(() => {});
+  return {
+    ended,
+    names: () => [...String(Buffer.concat(chunks)).matchAll(/"name":"(\w+)"/g)].map(([, name]) => name),
+    [Symbol.dispose]: () => stop.abort(),
+  };
+}
+
+/** Well below the 15 seconds after which a subscribed stream reads the history anyway. */
+const BY_POLLING = { timeout: 8000 };
+
+test("streams events by polling, even after the first follower leaves", async () => {
+  const { service, app, trouble } = startService();
+  using first = await follow(app);
+  using second = await follow(app);
+  await service.acquire("a", {});
+  await vi.waitFor(() => expect([first.names(), second.names()]).toEqual([["a"], ["a"]]), BY_POLLING);
+  first[Symbol.dispose]();
+  await service.acquire("b", {});
+  await vi.waitFor(() => expect(second.names()).toEqual(["a", "b"]), BY_POLLING);
+  expect(trouble).toEqual([]);
+});
+
+test("hands a lock to a waiting client by polling, without reporting trouble", async () => {
+  const { service, app, trouble } = startService();
+  const statuses: number[] = [];
+  await using client = createClient({
+    url: "http://locks.example",
+    token: OPERATOR,
+    async fetch(input, init) {
+      const response = await app.request(String(input), init);
+      if (String(input).endsWith("/v1/wake-ups")) statuses.push(response.status);
+      return response;
+    },
+  });
+  const { owner, fence } = await service.acquire("a", {});
+  const waiting = client.acquire("a", { waitMs: 20_000 });
+  await vi.waitFor(() => expect(statuses).toEqual([422]), SOON);
+  await service.call("POST", "/v1/locks/a/release", { owner });
+  expect((await waiting).fence).toBeGreaterThan(fence);
+  expect(trouble).toEqual([]);
+});
+
+test.each([
+  [200, 422],
+  [400, 422],
+  [403, 422],
+  [405, 422],
+  [501, 422],
+  [401, 503],
+  [408, 503],
+  [429, 503],
+  [502, 503],
+])("if /subscribe answers %i with JSON, /v1/wake-ups answers %i", async (status, expected) => {
+  await using server = await serve((_, response) =>
+    response.writeHead(status, { "content-type": "application/json" }).end("{}"),
+  );
+  expect((await send(startService(server.url).app, "POST", "/v1/wake-ups", WAKE_UPS)).status).toBe(expected);
+});
+
+test("reports an outage, not a rejection, while Redis restarts", async () => {
+  const { service, app, trouble } = startService();
+  const headers = await readerOf(service, "a");
+  using follower = await follow(app);
+  srh().isRedisDown = true;
+  await follower.ended;
+  expect(trouble).toContainEqual(expect.objectContaining({ during: "following" }));
+  expectProblem(await send(app, "GET", "/v1/events"), 503, "unavailable");
+  expectProblem(await send(app, "GET", "/v1/locks/a", { headers }), 503, "unavailable");
+});
+
+test("asks for a retry instead of rejecting an API key if the reply to its lookup is QUEUED", async () => {
+  const { service, app } = startService();
+  const headers = await readerOf(service, "a");
+  srh().queueNext(([name]) => name?.toUpperCase() === "HGET");
+  expectProblem(await send(app, "GET", "/v1/locks/a", { headers }), 503, "unavailable");
+  expect((await send(app, "GET", "/v1/locks/a", { headers })).status).toBe(200);
+});
+
+test("sends every command argument as a string", async () => {
+  const redis = { url: srh().url, token: srh().token };
+  const app: Hono = lockService({ redis, namespace: "strings", operatorKey: OPERATOR });
+  const post = async (path: string, body: object) => (await complete(app, "POST", path, { body })).json;
+  await post("/v1/keys", { label: "reader", scopes: ["locks:read"] });
+  const { lease } = await post("/v1/locks/a/acquire", { waitMs: 0 });
+  await post("/v1/locks/a/release", { owner: lease.owner });
+  for (const path of ["locks", "history", "overview", "jobs", "audit"])
+    expect((await complete(app, "GET", `/v1/${path}`)).status, path).toBe(200);
+  const { received } = srh();
+  expect(received.map(([name]) => String(name).toUpperCase())).toContain("PEXPIRE");
+  expect(received.filter((command) => command.some((part) => typeof part !== "string"))).toEqual([]);
+});
