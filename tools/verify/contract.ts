@@ -5,6 +5,7 @@ import { openDatabase } from "../../packages/cli/connect.ts";
 import { environment } from "../../packages/cli/environment.ts";
 import { storeContract } from "../../packages/dev/testing/contract/index.ts";
 import { createBudget } from "./budget.ts";
+import { skipIfNoStreams } from "./no-streams.ts";
 
 // `run.ts` runs this file in Vitest. Keys are logged to a file so `run.ts` can delete them however this process exits.
 
@@ -17,7 +18,6 @@ const budget = createBudget(Number(VERIFY_COMMANDS), (keys) =>
 afterEach(() => expect(budget.isSpent(), "the limit of billed commands is reached").toBe(false));
 afterAll(() => database.close());
 
-storeContract({
-  name: `your database, over ${database.over}`,
-  makeStore: async () => budget.limit(await database.newStore()),
-});
+const makeStore = async () => budget.limit(await database.newStore());
+skipIfNoStreams(makeStore);
+storeContract({ name: `your database, over ${database.over}`, makeStore });

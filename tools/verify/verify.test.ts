@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
+import { startSrh } from "../../test/support/srh.ts";
 import { MAX_COMMANDS } from "./budget.ts";
 
 const TOKEN = "token-of-the-test";
@@ -17,12 +18,16 @@ beforeEach(async () => {
 afterEach(() => gateway.close());
 
 function verify(...args: string[]) {
+  return verifyAt({ url: gateway.url, token: TOKEN }, ...args);
+}
+
+function verifyAt({ url, token }: { readonly url: string; readonly token: string }, ...args: string[]) {
   const child = spawn(process.execPath, ["tools/verify/run.ts", ...args], {
     env: {
       PATH: process.env.PATH,
       NO_COLOR: "1",
-      UPSTASH_REDIS_REST_URL: gateway.url,
-      UPSTASH_REDIS_REST_TOKEN: TOKEN,
+      UPSTASH_REDIS_REST_URL: url,
+      UPSTASH_REDIS_REST_TOKEN: token,
     },
   });
   let output = "";
@@ -42,10 +47,23 @@ it("runs doctor and the contract within its limit, and leaves the database as it
   for (const check of ["once", "jobs", "is-first"])
     expect(output).toMatch(new RegExp(`^${check} +fine `, "m"));
   expect(output).toMatch(/Tests +\d{2,} passed/);
+  expect(output).not.toMatch(/\d+ skipped/);
   expect(output).not.toContain(TOKEN);
   expect(await keys()).toEqual(OWN_KEYS);
   // The budget uses an estimate, so it must stay well above actual usage.
   expect(await billed()).toBeLessThan(MAX_COMMANDS / 4);
+});
+
+it("skips only the subscription tests, and says why, if the server has no event streams", {
+  timeout: 180_000,
+}, async () => {
+  await using srh = await startSrh();
+  const { code, output } = await verifyAt(srh).ended;
+  expect(code, output).toBe(0);
+  expect(output).toContain("Checks with warnings: replicas, wake-ups.");
+  expect(output).toMatch(/Tests +\d{2,} passed \| 2 skipped/);
+  expect(output).toContain("doesn't offer subscriptions");
+  expect(output).toContain("All its keys are deleted.");
 });
 
 it("stops at a limit that is too low, and cleans up within it", async () => {

@@ -1,12 +1,23 @@
+import { Redis } from "@upstash/redis";
 import { describe } from "vitest";
 import { storeContract } from "../../../packages/dev/testing/contract/index.ts";
 import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
+import { skipIfNoStreams } from "../../../tools/verify/no-streams.ts";
+import { testSrh } from "../../support/srh.ts";
 import { CLIENTS, testGateway } from "./gateway.ts";
 
 const run = testGateway();
+const srh = testSrh();
 
 const clients = CLIENTS.filter(([name]) => name === "defaults" || name.startsWith("@upstash/redis"));
 
 describe.concurrent.each(clients)("over a client with %s", (client, options) => {
   storeContract({ name: `upstashStore, ${client}`, makeStore: () => upstashStore(run.redis(options)) });
+});
+
+// The tests of `npm run verify` run the contract for `restStore` on this server.
+describe.concurrent("on a self-hosted server", () => {
+  const makeStore = async () => upstashStore(new Redis({ url: srh().url, token: srh().token }));
+  skipIfNoStreams(makeStore);
+  storeContract({ name: "upstashStore, SRH", makeStore });
 });
