@@ -35,6 +35,8 @@ export interface Work {
   readonly mustNotWait: Promise<unknown>;
   /** Called if the client gets a problem response instead of the handler's. */
   abandon(): void;
+  /** Called once the verdict has been stored, or that has failed. */
+  readonly onStored?: () => void;
 }
 
 /**
@@ -115,6 +117,7 @@ export async function handleOnce(
     throw problemFor(error, "in-progress");
   }
   if (!("verdict" in first)) return replay(first.resultDropped ? TOO_LARGE : first.result, handler.request);
+  if (first.onStored) void outcome.then(first.onStored, first.onStored);
   await awaitResponse(first, outcome, settings.timeoutMs).finally(() => {
     hasReturned = true;
   });

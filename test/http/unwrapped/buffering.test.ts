@@ -1,4 +1,4 @@
-import { setImmediate as nextTurn } from "node:timers/promises";
+import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
 import { createGzip } from "node:zlib";
 import { type Context, Hono, type MiddlewareHandler } from "hono";
 import { describe, expect, it, vi } from "vitest";
@@ -18,7 +18,9 @@ const KB = 1024;
 const store = memoryStore();
 const locks = createLocks({ store });
 const newName = () => crypto.randomUUID();
-const keyed = { store, scope: () => "ann" };
+/** Takes several turns, like a real database. */
+const slowStore: typeof store = { ...store, run: (...call) => sleep(5).then(() => store.run(...call)) };
+const keyed = { store: slowStore, scope: () => "ann" };
 
 const MIDDLEWARE: Record<string, MiddlewareHandler> = {
   lockRoute: lockRoute(newName, { locks }),
@@ -113,6 +115,23 @@ describe.each(
     origin.end();
     expect([await next(), (await reader.read()).done]).toEqual(["last", true]);
   });
+
+  if (form.includes("idempotency")) {
+    it("is replayed to a retry that immediately follows its end", async () => {
+      await using origin = await startOrigin();
+      const key = newName();
+      const first = await send(form, origin.proxy, key);
+      origin.end();
+      await first.text();
+      expect((await send(form, origin.proxy, key)).headers.get("idempotent-replayed")).toBe("true");
+    });
+
+    it("can be canceled before the origin has finished", PATIENCE, async () => {
+      await using origin = await startOrigin();
+      await expect((await send(form, origin.proxy)).body?.cancel()).resolves.toBeUndefined();
+      origin.end();
+    });
+  }
 
   if (name.includes("idempoten"))
     it("is still replayed once it has finished", async () => {

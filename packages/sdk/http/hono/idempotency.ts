@@ -97,15 +97,16 @@ async function handle<E extends Env>(
       setRun(c.req.raw, run);
       const inherited = readHeaders(c);
       handling = startHandling(c, next);
-      const sendable = withResolvers();
+      const [sendable, stored] = [withResolvers(), withResolvers()];
+      const earlySend = { allow: sendable.resolve, stored: stored.promise };
       const verdict = handling.ended.then(async (end) => {
         const isOfOtherRoute = c.finalized && findInnerRequest(c.res, guard, c.req.raw) === "another route";
-        const chosen = await chooseWhatToStore(c, end, { ...rules, inherited }, run.signal, sendable.resolve);
+        const chosen = await chooseWhatToStore(c, end, { ...rules, inherited }, run.signal, earlySend);
         choice = chosen;
         return isOfOtherRoute && chosen.stored ? withheld(chosen.stored) : chosen.stored;
       });
       const mustNotWait = Promise.race([handling.answeredEarly, afterCollecting(sendable.promise)]);
-      return { verdict, mustNotWait, abandon: () => void dropResponse(c) };
+      return { verdict, mustNotWait, onStored: stored.resolve, abandon: () => void dropResponse(c) };
     },
   });
   if (typeof outcome !== "string") {

@@ -10,6 +10,7 @@ import { replaceWithCopy } from "./follow/context-writes.ts";
 import type { HandlingEnd } from "./follow/handling.ts";
 import { isHttpException } from "./follow/step-run.ts";
 import { isRefusalBeforeHandler, Refusal } from "./refusal.ts";
+import { splitBody } from "./split-body.ts";
 
 // Chooses the response to store: `c.res`, unless the client got something other than the handler's response.
 
@@ -19,19 +20,21 @@ interface Choice {
   readonly bodyError?: unknown;
 }
 
-/**
- * Never rejects, because an error inside `once` would release the key.
- *
- * @param onSendable - Called if `c.res` can be sent while its body is still being stored.
- */
+/** For sending `c.res` while its body is still being stored. */
+interface EarlySend {
+  readonly allow: () => void;
+  readonly stored: Promise<void>;
+}
+
+/** Never rejects, because an error inside `once` would release the key. */
 export async function chooseWhatToStore(
   c: Context,
   end: HandlingEnd,
   rules: StoreRules,
   lost: AbortSignal,
-  onSendable: () => void,
+  earlySend: EarlySend,
 ): Promise<Choice> {
-  const choice = await chooseResponse(c, end, rules, lost, onSendable);
+  const choice = await chooseResponse(c, end, rules, lost, earlySend);
   const isForeignError = bringsStatus(end.error) && !isHttpException(end.error);
   return choice.stored && isForeignError
     ? { ...choice, stored: { ...choice.stored, mayHaveWorked: true } }
@@ -43,7 +46,7 @@ async function chooseResponse(
   end: HandlingEnd,
   rules: StoreRules,
   lost: AbortSignal,
-  onSendable: () => void,
+  earlySend: EarlySend,
 ): Promise<Choice> {
   if (isRefusalBeforeHandler(end.error)) return { stored: undefined };
   const isSent = !end.isOvertaken && !end.hasRejected;
@@ -56,9 +59,9 @@ async function chooseResponse(
     const corrected = await correctEncoding(response, lost);
     // Servers send compressed bodies in chunks, so this may be a short result to replay or a stream that must not wait.
     if (c.res === response && corrected.body && isChunked(corrected) && !isStream(corrected)) {
-      const [body, toStore] = watchEnd(corrected.body).tee();
-      replaceWithCopy(c, copyOf(corrected, { body, head: corrected }));
-      onSendable();
+      const { toSend, toStore } = splitBody(watchEnd(corrected.body), earlySend.stored);
+      replaceWithCopy(c, copyOf(corrected, { body: toSend, head: corrected }));
+      earlySend.allow();
       return { stored: await readCopy(new Response(toStore, corrected), rules) };
     }
     const { stored, unread } = await readResponse(corrected, rules, watchEnd);
