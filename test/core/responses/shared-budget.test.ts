@@ -27,10 +27,10 @@ onEveryEngine("concurrent lockedResponse bodies", (f) => {
   const countHeld = async (all: readonly Started[]) =>
     (await Promise.all(all.map(({ isHeld }) => isHeld()))).filter(Boolean).length;
 
-  it("buffer at most 35 MB together if they're unread, and late readers still get everything", async () => {
+  it("buffer at most 42 MB together if they're unread, and late readers still get everything", async () => {
     const all = await startMany(20, 5 * MB);
-    await advance(60_000);
-    expect(bufferedMb(all)).toBeLessThan(35);
+    await advance(30_000);
+    expect(bufferedMb(all)).toBeLessThan(42);
     for (const { response } of all) expect((await response.arrayBuffer()).byteLength).toBe(5 * MB);
     expect(await countHeld(all)).toBe(0);
   });
@@ -41,9 +41,9 @@ onEveryEngine("concurrent lockedResponse bodies", (f) => {
       all.push(await start(10 * MB));
       await advance(400);
     }
-    await advance(60_000);
+    await advance(30_000);
     expect(await countHeld(all)).toBeLessThan(20);
-    expect(bufferedMb(all)).toBeLessThan(35);
+    expect(bufferedMb(all)).toBeLessThan(42);
   });
 
   it("buffer at most 56 MB together if 100 readers stall", async () => {
@@ -65,9 +65,34 @@ onEveryEngine("concurrent lockedResponse bodies", (f) => {
   it("don't keep a short body from releasing its lock", async () => {
     await startMany(4, 100 * MB);
     await advance(15_000);
-    const short = await startMany(10, 0.9 * MB);
+    const short = await startMany(5, 0.9 * MB);
     await advance(1000);
     expect(await countHeld(short)).toBe(0);
+  });
+
+  it("finish in turn if they don't all fit", async () => {
+    const all = await startMany(20, 5 * MB);
+    await advance(25_000);
+    expect(await countHeld(all)).toBeLessThanOrEqual(16);
+    await advance(100_000);
+    expect(await countHeld(all)).toBe(0);
+  });
+
+  it("leave room for a medium body beside one that's too large", async () => {
+    await start(100 * MB);
+    await advance(15_000);
+    const { isHeld } = await start(4 * MB);
+    await advance(12_000);
+    expect(await isHeld()).toBe(false);
+  });
+
+  it("leave room for a short unread body when stalled readers have used the budget", async () => {
+    const readers = (await startMany(60, 2 * MB)).map(({ response }) => response.body?.getReader());
+    await advance(2000);
+    const { isHeld } = await start(0.9 * MB);
+    await advance(12_000);
+    expect(await isHeld()).toBe(false);
+    await Promise.all(readers.map((reader) => reader?.cancel()));
   });
 
   it("don't keep a later body from releasing its lock once they've finished", async () => {
@@ -81,7 +106,7 @@ onEveryEngine("concurrent lockedResponse bodies", (f) => {
   it("resume buffering when another body is canceled", async () => {
     const first = await start(100 * MB);
     await advance(15_000);
-    const second = await start(10 * MB);
+    const second = await start(20 * MB);
     await advance(15_000);
     expect(await second.isHeld()).toBe(true);
     await first.response.body?.cancel();

@@ -49,6 +49,7 @@ export class BodyRelay {
     this.#source = source.getReader();
     const markEnded = () => {
       this.#hasSourceEnded = true;
+      this.#wake();
     };
     this.#source.closed.then(markEnded, markEnded);
     this.#options = options;
@@ -105,13 +106,13 @@ export class BodyRelay {
   /** Ends the body once its reader has all the chunks. */
   async close(): Promise<void> {
     this.#passLastChunk();
-    if (this.#unread.bytes > 0) await this.#emptied();
+    while (this.#unread.bytes > 0) await this.#nextWake();
     this.#output?.close();
   }
 
   /** Ends the body with an error, after the unread chunks. Returns false if there's no reader left to receive it. */
   async fail(error: unknown): Promise<boolean> {
-    if (this.#unread.bytes > 0) await this.#emptied();
+    while (this.#unread.bytes > 0) await this.#nextWake();
     this.#output?.error(error);
     return this.#output !== undefined;
   }
@@ -133,7 +134,7 @@ export class BodyRelay {
   async #waitForRoom(stop: AbortSignal): Promise<void> {
     const { signal } = this.#options;
     for (let ms = 0; !this.#output || this.#unread.bytes > 0; ms = POLL_MS) {
-      await raceTimeout(systemClock, ms, this.#emptied(), stop, ms > 0);
+      if (ms > 0 || !this.#hasSourceEnded) await raceTimeout(systemClock, ms, this.#nextWake(), stop, ms > 0);
       const isUnclaimed = this.#readAhead.isUnclaimed(this.body);
       if (this.#readAhead.hasRoom(this.#unread, isUnclaimed) || (isUnclaimed && this.#hasSourceEnded)) return;
       if (isUnclaimed && signal?.aborted) return this.#discard(signal.reason);
@@ -181,7 +182,8 @@ export class BodyRelay {
     return this.#options.onCancel(reason);
   }
 
-  #emptied(): Promise<void> {
+  /** Resolves when the queue becomes empty or the source ends. */
+  #nextWake(): Promise<void> {
     return new Promise((resolve) => {
       this.#wake = resolve;
     });

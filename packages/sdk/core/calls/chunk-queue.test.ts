@@ -50,9 +50,16 @@ it("needs little more memory than its content, even for short chunks", () => {
   expect(queue.memory / queue.bytes).toBeLessThan(1.2);
 });
 
-it("doesn't keep the rest of a view's buffer alive, and leaves a Buffer a Buffer", () => {
+it("doesn't keep the rest of a view's buffer alive", () => {
   const queue = new ChunkQueue();
   queue.push(Buffer.alloc(100_000, "a").subarray(5, 8));
   const chunk = queue.shift();
   expect([chunk.buffer.byteLength, chunk.toString()]).toEqual([3, "aaa"]);
+});
+
+it("returns Buffers as Buffers, even when they're packed", () => {
+  const queue = new ChunkQueue();
+  const chunks = Array.from({ length: 200 }, (_, i) => (i < 100 ? Buffer.from("ab") : Uint8Array.of(1, 2)));
+  for (const chunk of chunks) queue.push(chunk);
+  expect(chunks.map(() => String(queue.shift()))).toEqual(chunks.map(String));
 });

@@ -1,6 +1,10 @@
 /** Some servers also accept strings as chunks. An empty chunk counts as one byte because it still uses memory. */
 export const sizeOf = (chunk: Uint8Array): number => chunk.byteLength || chunk.length || 1;
 
+/** A Node Buffer's own `slice` doesn't copy. */
+const copy = (data: Uint8Array, start?: number, end?: number) =>
+  Uint8Array.prototype.slice.call(data, start, end);
+
 /** The memory that V8 needs for an entry and its typed array, in addition to the content. */
 const ENTRY_OVERHEAD_BYTES = 400;
 const SHORT_CHUNK_BYTES = 1024;
@@ -36,11 +40,11 @@ export class ChunkQueue {
   push(chunk: Uint8Array): void {
     const isBytes = chunk.BYTES_PER_ELEMENT === 1;
     this.bytes += sizeOf(chunk);
-    this.#shortChunks = isBytes && chunk.length <= SHORT_CHUNK_BYTES ? this.#shortChunks + 1 : 0;
+    const isAlike = chunk.constructor === this.#last?.data.constructor;
+    this.#shortChunks = isBytes && isAlike && chunk.length <= SHORT_CHUNK_BYTES ? this.#shortChunks + 1 : 0;
     if (this.#shortChunks > UNPACKED_CHUNKS) this.#pack(chunk);
-    // A view would keep its whole buffer alive. Unlike a Node Buffer's own `slice`, this one copies.
-    else if (isBytes && chunk.length < chunk.buffer.byteLength)
-      this.#add(Uint8Array.prototype.slice.call(chunk));
+    // A view would keep its whole buffer alive.
+    else if (isBytes && chunk.length < chunk.buffer.byteLength) this.#add(copy(chunk));
     else this.#add(chunk);
   }
 
@@ -50,7 +54,7 @@ export class ChunkQueue {
     let chunk = data;
     if (unread) {
       const [high, low] = [data[unread.start++] as number, data[unread.start++] as number];
-      chunk = data.slice(unread.start, unread.start + high * 256 + low);
+      chunk = copy(data, unread.start, unread.start + high * 256 + low);
       unread.start += chunk.length;
     }
     this.bytes -= unread ? sizeOf(chunk) : size;
@@ -65,7 +69,8 @@ export class ChunkQueue {
     let unread = this.#last?.unread;
     if (!unread || unread.end + 2 + chunk.length > BLOCK_BYTES) {
       unread = { start: 0, end: 0 };
-      this.#add(new Uint8Array(BLOCK_BYTES), unread);
+      // With the chunks' prototype, Node Buffers come out as Buffers.
+      this.#add(Object.setPrototypeOf(new Uint8Array(BLOCK_BYTES), Object.getPrototypeOf(chunk)), unread);
     }
     const { data } = this.#last as Entry;
     data[unread.end++] = chunk.length >> 8;

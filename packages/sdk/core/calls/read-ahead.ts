@@ -5,21 +5,26 @@ import type { ChunkQueue } from "./chunk-queue.ts";
 // memory budget for this, because a Worker has 128 MB for all of its requests.
 
 const MB = 1_048_576;
-/** Every body can buffer this much, so short responses don't depend on what other requests are doing. */
-const GUARANTEED_BYTES = 65_536;
-/** The limit for one body that has a reader, or may get one soon. */
-const BODY_BYTES = MB;
-/** The limit for all bodies together. */
-const TOTAL_MEMORY = 48 * MB;
-/** Unclaimed bodies stop earlier, which leaves room for the others. */
-const UNCLAIMED_MEMORY = 33 * MB;
 /**
  * A body is unclaimed if it has no reader after this long. Next.js neither reads nor cancels the response when its
  * client has disconnected, and that looks the same as a reader that's merely late.
  */
 const UNCLAIMED_MS = 10_000;
-/** Nothing tells us when a body is garbage-collected, or when a Worker's request is stopped midway. */
-const FORGET_MS = 300_000;
+
+/** Every body can buffer this much, whatever the others are doing. */
+const GUARANTEED_BYTES = 65_536;
+/** Only an unclaimed body is read further ahead than this, which makes it a large body. */
+const SHORT_BYTES = MB;
+const LARGE_BODY_MEMORY = 33 * MB;
+
+/** How much all bodies may be using for one to grow. Short unclaimed bodies come first, since they gain the most. */
+const BUDGET = { large: 40 * MB, short: 46 * MB, shortAndUnclaimed: 52 * MB };
+
+/**
+ * Nothing tells us when a body is garbage-collected, or when a Worker's request is stopped midway. So a body stops
+ * counting once it has neither grown nor waited for room for this long.
+ */
+const FORGET_MS = 30_000;
 
 const buffering = /* @__PURE__ */ new Set<ReadAhead>();
 
@@ -29,6 +34,7 @@ export class ReadAhead {
   #endedAt = Number.POSITIVE_INFINITY;
   #countedAt = 0;
   #memory = 0;
+  #isLarge = false;
 
   isUnclaimed(body: ReadableStream): boolean {
     return !body.locked && systemClock.now() - this.#startedAt >= UNCLAIMED_MS;
@@ -37,18 +43,12 @@ export class ReadAhead {
   /** Counts `queue` toward the budget, and returns whether it may grow. */
   hasRoom(queue: ChunkQueue, isUnclaimed: boolean): boolean {
     if (queue.bytes < GUARANTEED_BYTES) return true;
-    this.#memory = queue.memory;
-    this.#countedAt = systemClock.now();
-    // Moving it to the end keeps the set ordered by `countedAt`.
-    buffering.delete(this);
-    for (const oldest of buffering.add(this)) {
-      if (this.#countedAt - oldest.#countedAt < FORGET_MS) break;
-      oldest.clear();
-    }
-    const hasRoom =
-      queue.bytes < BODY_BYTES
-        ? this.#isBelow(TOTAL_MEMORY, this.#countedAt)
-        : isUnclaimed && this.#isBelow(UNCLAIMED_MEMORY, this.#startedAt);
+    const isShort = queue.bytes < SHORT_BYTES;
+    this.#isLarge = isUnclaimed && !isShort;
+    this.#count(queue.memory);
+    const hasRoom = isShort
+      ? this.#isBelow(isUnclaimed ? BUDGET.shortAndUnclaimed : BUDGET.short, this.#countedAt)
+      : isUnclaimed && this.#hasRoomAsLarge();
     // Reserve room for the next chunk, or concurrent bodies with large chunks would all take the same room.
     if (hasRoom) this.#memory += queue.newestSize;
     return hasRoom;
@@ -56,16 +56,36 @@ export class ReadAhead {
 
   /**
    * Call this when the source has ended. The chunks may now be garbage, or a late reader may still want them. They keep
-   * counting against concurrent unclaimed bodies, which bounds a burst, but not against later ones, which would
-   * otherwise wait for memory that's probably free.
+   * counting against concurrent large bodies, which bounds a burst, but not against later ones, which would otherwise
+   * wait for memory that's probably free.
    */
   end(): void {
     this.#endedAt = systemClock.now();
+    this.#isLarge = false;
   }
 
   /** Call this when the queue is empty. */
   clear(): void {
     buffering.delete(this);
+  }
+
+  #count(memory: number): void {
+    this.#memory = memory;
+    this.#countedAt = systemClock.now();
+    // Moving it to the end keeps the set ordered by `countedAt`.
+    buffering.delete(this);
+    for (const oldest of buffering.add(this)) {
+      if (this.#countedAt - oldest.#countedAt < FORGET_MS) break;
+      oldest.clear();
+    }
+  }
+
+  /** The others leave room for the largest body, so they finish in turn. With equal shares, none might finish. */
+  #hasRoomAsLarge(): boolean {
+    let largest = 0;
+    for (const other of buffering) if (other.#isLarge) largest = Math.max(largest, other.#memory);
+    const reserved = largest > this.#memory ? Math.max(LARGE_BODY_MEMORY - largest, 0) : 0;
+    return this.#memory < LARGE_BODY_MEMORY && this.#isBelow(BUDGET.large - reserved, this.#startedAt);
   }
 
   /** Whether the bodies whose sources hadn't ended by `since` use less than `limit`. */
