@@ -129,6 +129,15 @@ test("a failed request has one line in the log, with its reason and a readable t
   for (const { time, at } of reported) expect(time).toBe(new Date(at).toISOString());
 });
 
+test("jsonLogs writes one line for a request that's rejected during shutdown", async () => {
+  const lines: unknown[] = [];
+  const onEvent = jsonLogs((line) => void lines.push(JSON.parse(line)));
+  const app: Hono = lockService({ ...service.options(), stopping: AbortSignal.abort(), onEvent });
+  await send(app, "POST", "/v1/locks/stopping/acquire", { body: { waitMs: 1000 } });
+  expect(lines).toContainEqual(expect.objectContaining({ type: "request", status: 503, code: "stopping" }));
+  expect(lines).not.toContainEqual(expect.objectContaining({ type: "trouble" }));
+});
+
 test("jsonLogs writes failures as errors", () => {
   const error = vi.spyOn(console, "error").mockImplementation(() => {});
   jsonLogs()({ type: "trouble", at: 1, during: "recording" });

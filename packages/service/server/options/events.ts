@@ -73,10 +73,12 @@ export interface TroubleEvent extends Partial<Omit<RequestInfo, "at">>, Failed {
 
 /**
  * Whether to skip logging a `request` event because a `refused` or `trouble` event already logs the request and the
- * reason. Requests that fail with `stopping` are skipped too, even though they emit neither of those events.
+ * reason. A request that fails with `stopping` emits neither of those events.
  */
 const isExplained = ({ status, code }: { status: number; code?: string | undefined }) =>
-  code !== undefined && (status >= 500 || ["unauthorized", "forbidden", "rate-limited"].includes(code));
+  code !== undefined &&
+  code !== "stopping" &&
+  (status >= 500 || ["unauthorized", "forbidden", "rate-limited"].includes(code));
 
 /**
  * Logs one line of JSON per request, lock event, and failure. Service failures go to `console.error`.
