@@ -57,6 +57,19 @@ onEveryEngine("fenced writes: guard", (f) => {
     await lease.release();
   });
 
+  it("accepts a nested lease or a leadership as options", async () => {
+    const { guard, locks } = writer(f);
+    const outer = await locks.acquire(f.name());
+    const leadership = await locks.election(f.name()).campaign();
+    for (const lease of [await locks.acquire(outer.name, { within: outer }), leadership]) {
+      const [key, { fence }] = [f.name(), lease];
+      expect(await guard.set(key, "value", lease)).toEqual({ outcome: "written", fence });
+      expect(await guard.get(key, lease)).toEqual({ outcome: "read", fence, value: "value" });
+      expect(await guard.delete(key, lease)).toEqual({ outcome: "written", fence });
+    }
+    await Promise.all([outer.release(), leadership.resign()]);
+  });
+
   it("reads a missing key, and refuses writes with smaller fencing tokens to it", async () => {
     const key = f.name();
     const { guard } = writer(f);

@@ -3,6 +3,7 @@ import { type Clock, checkClock, systemClock } from "../clock.ts";
 import { type GuardAction, type GuardReply, guardCommand } from "../commands/guard-command.ts";
 import { randomToken } from "../commands/target.ts";
 import { invalid } from "../errors.ts";
+import type { Lease } from "../lease/lease.ts";
 import { DAY_MS } from "../limits.ts";
 import { checkKeepsValues } from "../store/adapters.ts";
 import { chooseStore, STORE_OPTION, type StoreOption } from "../store/store-option.ts";
@@ -135,23 +136,29 @@ export function createGuard(options: GuardOptions = {}): Guard {
 
   return {
     async get(key, options) {
-      checkKnown(options, ["fence", "signal"], "guarded read option");
+      checkOptions(options, ["fence", "signal"], "guarded read option");
       const own = options.fence;
       const { fence, value } = await send(key, options, { type: "get" });
       return fence === own ? { outcome: "read", fence, value } : { outcome: "stale", fence };
     },
     async set(key, value, options) {
       // `options` may be a lease. Leases have no `ttlMs` property, so the value then doesn't expire.
-      const { ttlMs } = { ...checkKnown(options, ["fence", "ttlMs", "signal"], "guarded write option") };
+      const { ttlMs } = { ...checkOptions(options, ["fence", "ttlMs", "signal"], "guarded write option") };
       if (typeof value !== "string") throw invalid("a guarded value must be a string.");
       if (ttlMs !== undefined) checkMs("ttlMs", ttlMs, 1, 365 * DAY_MS);
       return write(key, options, { type: "set", value, ttlMs });
     },
     async delete(key, options) {
-      checkKnown(options, ["fence", "signal"], "guarded write option");
+      checkOptions(options, ["fence", "signal"], "guarded write option");
       return write(key, options, { type: "delete" });
     },
   };
+}
+
+/** Accepts any kind of lease as the options, including a nested lease, whose members would look like unknown options. */
+function checkOptions<T extends object>(options: T, known: readonly string[], what: string): T {
+  const isLease = typeof (options as Partial<Lease> | undefined)?.remainingMs === "function";
+  return isLease ? options : checkKnown(options, known, what);
 }
 
 const MAX_KEY_LENGTH = 512;
