@@ -1,6 +1,6 @@
 import { type Store, type StoreTiming, wrongClient } from "../../../core/store/index.ts";
-import { type Connection, failFast, type Send } from "../store/connection.ts";
-import { latestError } from "../store/connection-errors.ts";
+import type { Connection, Send } from "../store/connection.ts";
+import { watchErrors } from "../store/connection-errors.ts";
 import { ALREADY_SUBSCRIBED } from "../store/send.ts";
 import { type Subscriber, type SubscriberEvents, tryServers } from "../store/subscriber.ts";
 import { tcpStore } from "../store/tcp-store.ts";
@@ -98,7 +98,8 @@ function checkIoredis(client: IoredisClient): Ioredis {
 
 function ioredisConnection(client: Ioredis): Connection {
   const isReady = () => client.status === "ready";
-  const rejectIfRefused = failFast(client, isReady);
+  const errors = watchErrors(client);
+  const rejectIfRefused = <T>(reply: Promise<T>): Promise<T> => (isReady() ? reply : errors.failFast(reply));
   const send = sender(client);
   return {
     maker: "ioredisStore",
@@ -115,7 +116,7 @@ function ioredisConnection(client: Ioredis): Connection {
       if (client.mode === "monitor") return "the client is in monitor mode; give the store its own client.";
       return undefined;
     },
-    connectionError: () => (isReady() ? undefined : latestError(client)),
+    connectionError: () => (isReady() ? undefined : errors.latest),
     send: (command, signal) => rejectIfRefused(send(command, signal)),
     sendTogether: client.isCluster
       ? "a Cluster may send WAIT and the script on different connections, and resends both after a redirect. Omit acks, or use a Redis client for a single primary."

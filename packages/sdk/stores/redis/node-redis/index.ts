@@ -1,6 +1,6 @@
 import { type Store, type StoreTiming, wrongClient } from "../../../core/store/index.ts";
-import { type Connection, failFast, type Send, type SendTogether } from "../store/connection.ts";
-import { latestError } from "../store/connection-errors.ts";
+import type { Connection, Send, SendTogether } from "../store/connection.ts";
+import { watchErrors } from "../store/connection-errors.ts";
 import { type Subscriber, type SubscriberEvents, tryServers } from "../store/subscriber.ts";
 import { tcpStore } from "../store/tcp-store.ts";
 
@@ -116,7 +116,8 @@ function nodeRedisConnection(client: NodeRedisClient, kind: Kind): Connection {
   const keyPrefix = String((client as { _keyPrefix?: unknown })._keyPrefix ?? "");
   const socket = (client as { options?: { socket?: { host?: unknown; port?: unknown } } }).options?.socket;
   const isReady = () => (client as { isReady?: boolean }).isReady !== false;
-  const rejectIfRefused = failFast(client, isReady);
+  const errors = watchErrors(client);
+  const rejectIfRefused = <T>(reply: Promise<T>): Promise<T> => (isReady() ? reply : errors.failFast(reply));
   return {
     maker: "nodeRedisStore",
     host: socket?.host,
@@ -127,7 +128,7 @@ function nodeRedisConnection(client: NodeRedisClient, kind: Kind): Connection {
       client.isOpen
         ? undefined
         : "the client is not connected: await client.connect() first, and close it after the last release.",
-    connectionError: () => (isReady() ? undefined : latestError(client)),
+    connectionError: () => (isReady() ? undefined : errors.latest),
     send: (command, signal) => rejectIfRefused(send(withPrefix(keyPrefix, command), signal)),
     sendTogether:
       typeof sendTogether === "string"

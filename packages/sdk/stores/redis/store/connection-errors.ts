@@ -1,43 +1,79 @@
 /** An ioredis or node-redis client. */
-export interface Emitter {
+interface Emitter {
+  /** Node's table of the emitter's listeners. */
+  readonly _events?: object;
   on(event: string | symbol, listener: (error: unknown) => void): unknown;
   off(event: string | symbol, listener: (error: unknown) => void): unknown;
 }
 
-/**
- * Each client's latest error since it was last ready. All stores share this map, so each client gets only one set of
- * listeners.
- */
-const latestErrors = new WeakMap<object, Error | undefined>();
+/** What all of a client's stores share, so that the client gets only one set of listeners. */
+export interface ErrorWatcher {
+  /** The client's latest error since it was last ready. */
+  latest: Error | undefined;
+  /**
+   * Rejects a queued command immediately if authentication fails. Otherwise the client would keep reconnecting with the
+   * command queued, and report the failure only to its `error` listeners.
+   */
+  failFast<T>(reply: Promise<T>): Promise<T>;
+}
+
+const watchers = new WeakMap<object, ErrorWatcher>();
 
 /**
  * Tracks connection errors so that they can be reported. Without this, callers would see only timeouts, because a
  * client queues commands while it reconnects.
  */
-export function watchErrors(client: Emitter): void {
-  if (latestErrors.has(client)) return;
-  latestErrors.set(client, undefined);
-  client.on("ready", () => latestErrors.set(client, undefined));
+export function watchErrors(client: object): ErrorWatcher {
+  const emitter = client as Emitter;
+  // An app may create a view of its client per request, as with node-redis's `withAbortSignal`. Each view is a new
+  // object, but they all share one table of listeners.
+  const key = emitter._events ?? emitter;
+  const watcher = watchers.get(key) ?? createWatcher(emitter);
+  watchers.set(key, watcher);
+  return watcher;
+}
+
+function createWatcher(client: Emitter): ErrorWatcher {
+  const waiting = new Set<(reason: unknown) => void>();
+  const watcher: ErrorWatcher = {
+    latest: undefined,
+    failFast: (reply) =>
+      new Promise((resolve, reject) => {
+        if (waiting.size === 0) client.on("error", onError);
+        waiting.add(reject);
+        const settled = () => {
+          waiting.delete(reject);
+          if (waiting.size === 0) client.off("error", onError);
+        };
+        reply.finally(settled).then(resolve, reject);
+      }),
+  };
+
+  /** Records only system and TLS errors. Any other error may expose a command's arguments, such as a login password. */
+  function noteError(error: unknown): void {
+    const reason = nodeErrorOf(error);
+    if (typeof reason?.code === "string" && !("command" in reason)) watcher.latest = reason;
+  }
+
+  function onError(error: unknown): void {
+    noteError(error);
+    const reason = nodeErrorOf(error);
+    if (/^(Ready check failed: )?(WRONGPASS|NOAUTH|NOPERM)\b/.test(String(reason?.message)))
+      for (const fail of waiting) fail(reason);
+  }
+
+  client.on("ready", () => (watcher.latest = undefined));
   // Unlike an `error` listener, `errorMonitor` doesn't mark errors as handled. Load it at runtime, because importing
   // `node:events` would break bundles for runtimes other than Node.
   const monitor = (globalThis as NodeGlobals).process?.getBuiltinModule?.("node:events")?.errorMonitor;
-  if (monitor) client.on(monitor, (error) => noteError(client, error));
+  if (monitor) client.on(monitor, noteError);
+  return watcher;
 }
 
 interface NodeGlobals {
   readonly process?: { getBuiltinModule?(id: "node:events"): { readonly errorMonitor?: symbol } | undefined };
 }
 
-/** Records only system and TLS errors. Any other error may expose a command's arguments, such as a login password. */
-export function noteError(client: object, error: unknown): void {
-  const reason = nodeErrorOf(error);
-  if (typeof reason?.code === "string" && !("command" in reason)) latestErrors.set(client, reason);
-}
-
-export function nodeErrorOf(error: unknown): (Error & { readonly code?: unknown }) | undefined {
+function nodeErrorOf(error: unknown): (Error & { readonly code?: unknown }) | undefined {
   return ((error as { lastNodeError?: unknown } | undefined)?.lastNodeError ?? error) as Error | undefined;
-}
-
-export function latestError(client: object): Error | undefined {
-  return latestErrors.get(client);
 }

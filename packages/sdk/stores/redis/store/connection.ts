@@ -1,6 +1,5 @@
 import calculateSlot from "cluster-key-slot";
 import { HoldfastError } from "../../../core/index.ts";
-import { type Emitter, nodeErrorOf, noteError, watchErrors } from "./connection-errors.ts";
 import type { OpenSubscriber } from "./subscriber.ts";
 
 /**
@@ -68,32 +67,4 @@ export function checkTogether(connection: Connection, keys: readonly string[]): 
       "invalid-argument",
       `${connection.maker}: the script's keys span multiple cluster slots; if you use a keyPrefix, a guarded key needs a hash tag, such as {invoice:42}.`,
     );
-}
-
-/**
- * Rejects a command immediately if authentication fails. Otherwise the client would keep reconnecting with the command
- * queued, and report the failure only to its `error` listeners.
- */
-export function failFast(client: object, isReady: () => boolean): <T>(reply: Promise<T>) => Promise<T> {
-  const emitter = client as Emitter;
-  watchErrors(emitter);
-  const waiting = new Set<(reason: unknown) => void>();
-  const onError = (error: unknown) => {
-    noteError(client, error);
-    const reason = nodeErrorOf(error);
-    if (/^(Ready check failed: )?(WRONGPASS|NOAUTH|NOPERM)\b/.test(String(reason?.message)))
-      for (const fail of waiting) fail(reason);
-  };
-  return (reply) => {
-    if (isReady()) return reply;
-    return new Promise((resolve, reject) => {
-      if (waiting.size === 0) emitter.on("error", onError);
-      waiting.add(reject);
-      const settled = () => {
-        waiting.delete(reject);
-        if (waiting.size === 0) emitter.off("error", onError);
-      };
-      reply.finally(settled).then(resolve, reject);
-    });
-  };
 }
