@@ -18,7 +18,7 @@ export { notify } from "./core/events.ts";
 export { inspection, SHOWN } from "./core/kinds/inspection.ts";
 export { createCleanUp } from "./core/lease/clean-up.ts";
 export { HeldLease } from "./core/lease/held-lease.ts";
-export { MODE_CHECK_FENCE } from "./core/limits.ts";
+export { MIN_TTL_MS, MODE_CHECK_FENCE } from "./core/limits.ts";
 export { buildKeys } from "./core/names.ts";
 export { parseUrl } from "./core/parse-url.ts";
 export { readVariable, variableNames } from "./core/platform.ts";

@@ -28,6 +28,12 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
     expect(shown).toBe("idle");
   });
 
+  it("loses the lock at a maxHoldMs below its default ttlMs", async () => {
+    const page = await scene.open();
+    await page.evaluate((name) => lab.render(name, { renew: { maxHoldMs: 3000 } }), scene.service.name());
+    await scene.shows(page, "lost");
+  });
+
   it("does not show its former lease when <Activity> shows it again", async () => {
     const { page, name } = await holding();
     await page.evaluate((name) => lab.render(name, {}, "hidden"), name);

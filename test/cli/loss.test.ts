@@ -47,6 +47,12 @@ onRealEngine("holdfast lock and a lost lock", (fixture) => {
     expect((await cli.run(["lock", fixture.name(), ...command])).code).toBe(LOST);
   });
 
+  it("--max-hold shortens the default --ttl, but not one that was given", async () => {
+    const run = (...flags: string[]) => cli.run(["lock", fixture.name(), ...flags, "--", "sleep", "10"]);
+    expect((await run("--max-hold", "2s")).code).toBe(LOST);
+    expect((await run("--max-hold", "2s", "--ttl", "30s")).err).toContain("--max-hold must be");
+  });
+
   it("a release without an answer does not change the exit code, and prints when the lock is free", async () => {
     const name = fixture.name();
     const held = cli.start(["lock", name, "--ttl", "5s", "--", "sh", "-c", "echo ready; cat; exit 4"]);

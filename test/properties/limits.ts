@@ -174,9 +174,9 @@ export function fits(limits: Limits, value: unknown): boolean {
   return Object.entries(value).every(([key, given]) => given === undefined || limits[key]?.good(given));
 }
 
-/** Whether `maxHoldMs` covers at least one TTL. */
+/** Whether `maxHoldMs` covers the given TTL, or the shortest TTL if none is given. */
 export function holdFits(ttl: unknown, hold: unknown): boolean {
-  return whole(Number(ttl ?? 30_000), MAX_MS).good(hold);
+  return whole(Number(ttl ?? 10), MAX_MS).good(hold);
 }
 
 /** Generates valid and invalid options: mostly known ones, and rarely an unknown option or a non-object. */

@@ -25,11 +25,10 @@ const PERMITS = 7;
 const work = () => {};
 const bad = (value: unknown) => value as never;
 
-/** Checks that `maxHoldMs`, if set, is at least one TTL. */
+/** Checks that `maxHoldMs`, if set, is at least the call's own TTL. A default TTL is shortened to fit. */
 export function holds(options: Options, defaults: Options): boolean {
   const renew = options.renew === undefined ? defaults.renew : options.renew;
-  const ttlMs = options.ttlMs === undefined ? defaults.ttlMs : options.ttlMs;
-  return !limits.isRecord(renew) || limits.holdFits(ttlMs, renew.maxHoldMs);
+  return !limits.isRecord(renew) || limits.holdFits(options.ttlMs, renew.maxHoldMs);
 }
 
 const taking = (call: (locks: Locks, options: never) => Promise<unknown>, takes = limits.acquire): Verb => ({
@@ -79,8 +78,7 @@ export const verbs: Record<string, Verb> = {
   campaign: {
     takes: limits.campaign,
     optional: true,
-    also: ({ ttlMs, maxHoldMs }, defaults) =>
-      maxHoldMs === undefined || limits.holdFits(ttlMs === undefined ? defaults.ttlMs : ttlMs, maxHoldMs),
+    also: ({ ttlMs, maxHoldMs }) => maxHoldMs === undefined || limits.holdFits(ttlMs, maxHoldMs),
     call: ({ locks }, options) => locks.election("name").campaign(bad(options)),
   },
   observe: {

@@ -8,6 +8,7 @@ import {
   LockTimeoutError,
   type Semaphore,
 } from "@holdfast/sdk";
+import { MIN_TTL_MS } from "@holdfast/sdk/internal";
 import type { Command } from "commander";
 import { listenToSignals } from "../child/signals.ts";
 import { supervise } from "../child/supervise.ts";
@@ -77,7 +78,10 @@ export function lockCommand(parent: Command, given: Given): void {
   // Wait forever by default. Without this line, defining `--no-wait` would make the default `true`.
   command.setOptionValueWithSource("wait", Number.POSITIVE_INFINITY, "default");
   addHoldOptions(command, "lock").action(async (name: string, options: LockOptions) => {
-    given.end(await lock(name, options, given));
+    // A lease can't outlast `--max-hold`, so shorten the default TTL to fit.
+    const limitMs = command.getOptionValueSource("ttlMs") === "default" ? options.maxHoldMs : undefined;
+    const ttlMs = Math.min(options.ttlMs, Math.max(limitMs ?? options.ttlMs, MIN_TTL_MS));
+    given.end(await lock(name, { ...options, ttlMs }, given));
   });
 }
 

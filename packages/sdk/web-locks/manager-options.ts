@@ -8,7 +8,8 @@ export type LocksBelow = Pick<Locks, "list" | "readWrite">;
 export interface LockManagerOptions {
   /**
    * How long a crashed holder's locks stay held. If another machine steals a lock, the previous holder finds out within
-   * a third of this time. Range: 10 to 86,400,000 ms. Defaults to the setting on `locks`, usually 30,000.
+   * a third of this time. Range: 10 to 86,400,000 ms. Defaults to the setting on `locks`, usually 30,000. A
+   * shorter `maxHoldMs` lowers the default.
    */
   readonly ttlMs?: number | undefined;
   /**
@@ -18,7 +19,7 @@ export interface LockManagerOptions {
   readonly claimMs?: number | undefined;
   /**
    * Maximum time a lock can be held before it's lost, even if the holder is alive. The Web Locks spec has no such
-   * limit. Range: `ttlMs` to 2,147,483,647 ms (24 days). Defaults to the maximum.
+   * limit. Range: 10 (or `ttlMs`, if you set it) to 2,147,483,647 ms (24 days). Defaults to the maximum.
    */
   readonly maxHoldMs?: number | undefined;
   /** Identifies this manager in `query()` results. Length: 1 to 128 UTF-16 code units. Default: a random UUID. */

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useSyncExternalStore } from "react";
 import type { AcquireOptions, Lease, Renewal } from "../../core/index.ts";
-import { MAX_WAIT_MS } from "../../core/limits.ts";
+import { MAX_WAIT_MS, MIN_TTL_MS } from "../../core/limits.ts";
 import { checkIdleOptions, type IdleOptions } from "../page/idle.ts";
 import type { LockState } from "./lock-state.ts";
 import { type LockOthers, LockStore } from "./lock-store.ts";
@@ -15,7 +15,10 @@ const TTL_MS = 15_000;
 export interface UseLockOptions
   extends Pick<AcquireOptions, "metadata" | "lockDelayMs" | "maxWaiters" | "claimMs">,
     IdleOptions {
-  /** How long a crashed or frozen page blocks the lock. Range: 10 to 86,400,000 ms (24 h). Default: 15,000. */
+  /**
+   * How long a crashed or frozen page blocks the lock. Range: 10 to 86,400,000 ms (24 h). Default: 15,000. A shorter
+   * `renew.maxHoldMs` lowers the default.
+   */
   readonly ttlMs?: number;
   /** How long to wait for the lock. 0 or less tries once. Maximum: 2,147,483,647 ms. Default: unlimited. */
   readonly waitMs?: number;
@@ -76,12 +79,19 @@ export function useLock(
   return { ...useSyncExternalStore(subscribe, getSnapshot, getSnapshot), release, retry, takeOver };
 }
 
-function withDefaults({ ttlMs = TTL_MS, renew = true, waitMs, ...others }: UseLockOptions): AcquireOptions {
+function withDefaults(given: UseLockOptions): AcquireOptions {
+  const { ttlMs = TTL_MS, renew = true, waitMs, ...others } = given;
   return {
     ...others,
-    ttlMs,
+    ttlMs: given.ttlMs === undefined ? fitWithinHold(ttlMs, renew) : ttlMs,
     renew: renew === true ? { maxHoldMs: MAX_WAIT_MS } : renew,
     // The options are serialized as JSON, which can't represent `Infinity`. Omit that value, since it's the default.
     ...(waitMs !== undefined && waitMs !== Number.POSITIVE_INFINITY && { waitMs }),
   };
+}
+
+/** Ignores an invalid `maxHoldMs`, so that the error from `acquire` names that option instead of `ttlMs`. */
+function fitWithinHold(ttlMs: number, renew: Renewal): number {
+  const { maxHoldMs } = Object(renew);
+  return Number.isInteger(maxHoldMs) && maxHoldMs >= MIN_TTL_MS ? Math.min(maxHoldMs, ttlMs) : ttlMs;
 }

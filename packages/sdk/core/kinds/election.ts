@@ -17,11 +17,14 @@ export interface CampaignOptions {
   readonly signal?: AbortSignal;
   /** Visible to observers of the leader. Up to 1,024 characters of JSON. Don't include secrets. */
   readonly metadata?: Json;
-  /** How long until a dead leader is replaced. Range: 10 to 86,400,000 ms. Default: 30,000. */
+  /**
+   * How long until a dead leader is replaced. Range: 10 to 86,400,000 ms. Default: 30,000. A shorter `maxHoldMs` lowers
+   * the default.
+   */
   readonly ttlMs?: number;
   /**
-   * Maximum time a leader serves before the next is elected. Range: `ttlMs` to 2,147,483,647 ms. Default: 86,400,000
-   * (24 h), or `ttlMs` if that's longer.
+   * Maximum time a leader serves before the next is elected. Range: 10 (or `ttlMs`, if you set it) to
+   * 2,147,483,647 ms. Default: 86,400,000 (24 h), or `ttlMs` if that's longer.
    */
   readonly maxHoldMs?: number;
 }

@@ -64,4 +64,24 @@ describe("parseOptions", () => {
     expect(parse({ ttlMs: 1000, renew: { maxHoldMs: 1000 } }).maxHoldMs).toBe(1000);
     expect(() => parse({ ttlMs: 1000, renew: { maxHoldMs: 999 } })).toThrow(/at least ttlMs/);
   });
+
+  it("shortens a default ttlMs if maxHoldMs is lower", () => {
+    const renew = { maxHoldMs: 2000 };
+    const shortened = { ttlMs: 2000, maxHoldMs: 2000 };
+    expect(parse({ renew })).toMatchObject(shortened);
+    expect(parse({ renew }, { ttlMs: 60_000 })).toMatchObject(shortened);
+    expect(parse({}, { renew })).toMatchObject(shortened);
+    expect(parse(undefined, { renew })).toMatchObject(shortened);
+    expect(parse({ renew: { maxHoldMs: 60_000 } }).ttlMs).toBe(30_000);
+  });
+
+  it("restores the default ttlMs if the call lifts the client's maxHoldMs", () => {
+    for (const renew of [false, true, { maxHoldMs: 60_000 }])
+      expect(parse({ renew }, { renew: { maxHoldMs: 2000 } }).ttlMs).toBe(30_000);
+  });
+
+  it("rejects a maxHoldMs below the shortest TTL, or defaults that conflict", () => {
+    expect(() => parse({ renew: { maxHoldMs: 9 } })).toThrow(/^renew.maxHoldMs .* from 10 /);
+    expect(() => parse({}, { ttlMs: 5000, renew: { maxHoldMs: 2000 } })).toThrow(/at least ttlMs/);
+  });
 });
