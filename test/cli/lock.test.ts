@@ -1,6 +1,7 @@
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { describe, expect, it, vi } from "vitest";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
+import { about } from "../support/keys.ts";
 import { commandLine, PATIENCE } from "./cli.ts";
 
 onRealEngine("holdfast lock", (fixture) => {
@@ -89,6 +90,20 @@ onRealEngine("holdfast lock", (fixture) => {
         /^holdfast: the lock "name-\d+" is held by someone else, last acquired \S+ ago\.\n$/,
       );
     });
+  });
+
+  it("exits with code 69 instead of the conflict code if the database goes down during a short wait", async () => {
+    const { name } = await fixture.client().locks.acquire(fixture.name());
+    // Fail every request after the one that tries the lock and the one that joins the queue.
+    let requests = 0;
+    const isForLock = about(name);
+    fixture.gateway.faults.inject({
+      action: "status",
+      status: 503,
+      times: Number.POSITIVE_INFINITY,
+      when: (...request) => isForLock(...request) && ++requests > 2,
+    });
+    expect((await cli.run(["lock", name, "-w", "3s", "-E", "0", "--", "true"])).code).toBe(69);
   });
 
   it("P10 with a connection from a file, the command gets name, kind and fencing token, but no secrets", async () => {

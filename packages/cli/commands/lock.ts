@@ -1,13 +1,6 @@
 import { hostname } from "node:os";
 import { basename } from "node:path";
-import {
-  type HoldfastError,
-  type Json,
-  type Lease,
-  type Locks,
-  LockTimeoutError,
-  type Semaphore,
-} from "@holdfast/sdk";
+import { type Json, type Lease, type Locks, LockTimeoutError, type Semaphore } from "@holdfast/sdk";
 import { MIN_TTL_MS } from "@holdfast/sdk/internal";
 import type { Command } from "commander";
 import { listenToSignals } from "../child/signals.ts";
@@ -183,10 +176,7 @@ async function takeLock(
     // Try once first, so connection time doesn't count toward the wait.
     return await takeWithin(0).catch((busy) => {
       if (!(busy instanceof LockTimeoutError)) throw busy;
-      return takeWithin(waitMs).catch((error) => {
-        // If the wait ended before the store responded, report the first attempt's error: the lock is held.
-        throw (error as Partial<HoldfastError>).code === "unavailable" ? busy : error;
-      });
+      return takeWithin(waitMs);
     });
   } catch (error) {
     if (!(error instanceof LockTimeoutError)) throw error;

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
 import { keysOf } from "../../support/keys.ts";
@@ -90,17 +91,23 @@ onEveryEngine("several names at once, with faults", (fixture) => {
     network.clear();
   });
 
-  it("the call reports a busy name even if its last request gets no answer", async () => {
-    const [a, b] = names(2).sort() as [string, string];
+  it.each([
+    ["timeout if only its last request gets no answer", 3, 2700, "timeout"],
+    ["unavailable if the request for the remaining names keeps failing", 3, 0, "unavailable"],
+    ["unavailable if the request for the last name keeps failing", 2, 0, "unavailable"],
+  ])("after a wait, the call reports %s", async (_, count, releaseAfterMs, code) => {
+    const all = names(count).sort();
+    const [a, b] = all as [string, string];
     const holder = await fixture.client().locks.acquire(a);
     const { locks, network } = await fixture.warmClient({ timeoutMs: 300 });
-    const waiting = expect(locks.acquireAll([a, b], { waitMs: 900 })).rejects.toThrow("was not free");
+    const waiting = expect(locks.acquireAll(all, { waitMs: 3000 })).rejects.toMatchObject({ code });
     await untilWaiting(fixture, a, 1);
     network.fail({
       action: "hang",
       times: Number.POSITIVE_INFINITY,
       when: ([c]) => c?.some((key) => key.includes(b)) ?? false,
     });
+    await sleep(releaseAfterMs);
     await holder.release();
     await waiting;
     network.clear();

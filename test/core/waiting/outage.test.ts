@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
-import { type LockTimeoutError, restStore } from "../../../packages/sdk/core/index.ts";
+import { restStore } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { enqueue, eventually, heldName, polling, restOptions, untilWaiting } from "./queue.ts";
 
@@ -18,13 +18,13 @@ onEveryEngine("a temporary outage", (fixture) => {
     expect((await waiting).fence).toBeGreaterThan(holder.fence);
   });
 
-  it("ends the wait after waitMs, with the last known state: the name was busy", async () => {
+  it("ends the wait as unavailable if it lasts until waitMs", async () => {
     const { name, holder } = await heldName(fixture);
     const { locks, network } = polling(fixture);
-    const waiting = locks.acquire(name, { waitMs: 1500 }).catch((error: LockTimeoutError) => error);
+    const waiting = locks.acquire(name, { waitMs: 3000 }).catch((error) => error);
     await untilWaiting(fixture, name, 1);
     network.fail({ action: "status", status: 503, times: 1000 });
-    expect(await waiting).toMatchObject({ code: "timeout", position: 1 });
+    expect(await waiting).toMatchObject({ code: "unavailable", lock: name, cause: { code: "unavailable" } });
     await holder.release();
   });
 
@@ -60,7 +60,7 @@ onEveryEngine("a temporary outage", (fixture) => {
     const waiting = fixture.client({ store }).locks.acquire(name, { waitMs: 3000 });
     await untilWaiting(fixture, name, 1);
     isDown = true;
-    await expect(waiting).rejects.toMatchObject({ code: "timeout" });
+    await expect(waiting).rejects.toMatchObject({ code: "unavailable" });
     expect(failed).toBeLessThan(30);
     isDown = false;
   });

@@ -5,6 +5,7 @@ import { randomToken } from "../commands/target.ts";
 import { HoldfastError } from "../errors.ts";
 import { type ParsedOptions, parseOptions } from "../lease/options.ts";
 import { DAY_MS, MAX_LATCH_COUNT, MIN_KEEP_MS } from "../limits.ts";
+import { OutageDetector } from "../queue/outage-detector.ts";
 import { msUntilLastPoll } from "../queue/poll-plan.ts";
 import { pollingSchedule } from "../queue/poll-schedule.ts";
 import { POLL } from "../queue/wake-up.ts";
@@ -95,6 +96,8 @@ export function latch(
     const wakeUps = currentWakeUps();
     const inbox = wakeUps.listen(randomToken(clock));
     const polling = pollingSchedule(clock, 2 * MAX_PAUSE_MS, false);
+    const outage = new OutageDetector(context.current);
+    const onSend = () => outage.onSend();
     let remaining: number | undefined;
     let subscribing = false;
 
@@ -112,7 +115,13 @@ export function latch(
         const leastMs = remaining === undefined ? SINGLE_POLL_LIMIT_MS : 0;
         const budgetMs = Math.max(Math.min(leftMs(), POLL_LIMIT_MS), leastMs);
         const sentAt = instant(clock);
-        remaining = await context.commands.latch(name, read, { signal, budgetMs, patienceMs: leftMs() });
+        remaining = await context.commands.latch(name, read, {
+          signal,
+          budgetMs,
+          patienceMs: leftMs(),
+          onSend,
+        });
+        outage.onReply();
         if (remaining === 0) return;
         if (leftMs() <= 0) break;
         void subscribe();
@@ -125,15 +134,19 @@ export function latch(
         await inbox.next(Math.min(pauseMs, keepMs / 3, lastPollInMs), signal);
       } while (leftMs() > 0);
     } catch (error) {
-      // Ignore `unavailable` if the last poll failed only because the wait ended. That's reported as a timeout below.
+      // The last poll may have failed only because the wait ended. That's reported as a timeout below.
       const isLate = remaining !== undefined && leftMs() <= 0 && !signal?.aborted;
       if (!isLate || (error as Partial<HoldfastError>).code !== "unavailable") throw error;
+      outage.cause = error;
     } finally {
       inbox.close();
     }
-    throw new HoldfastError(
-      "timeout",
-      `the latch ${JSON.stringify(name)} didn't open within ${waitMs} ms: ${remaining} of ${count} counts left.`,
+    throw (
+      outage.error() ??
+      new HoldfastError(
+        "timeout",
+        `the latch ${JSON.stringify(name)} didn't open within ${waitMs} ms: ${remaining} of ${count} counts left.`,
+      )
     );
   }
 

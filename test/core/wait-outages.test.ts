@@ -1,0 +1,108 @@
+/** How a wait ends if the database fails after the lock was found busy. */
+
+import { describe, expect, it } from "vitest";
+import { Redlock } from "../../packages/sdk/compat/redlock/index.ts";
+import { Lock } from "../../packages/sdk/compat/upstash-lock/index.ts";
+import { type Locks, lockedIfPossible } from "../../packages/sdk/core/index.ts";
+import { onEveryEngine } from "../support/fixture.ts";
+import { ALWAYS, sleep } from "./fail-open/support.ts";
+import { heldName, polling, untilWaiting } from "./waiting/queue.ts";
+
+type Wait = (locks: Locks, name: string) => Promise<unknown>;
+
+const FAULTS = [
+  ["fails fast", { action: "status", status: 503 }],
+  ["hangs", { action: "hang" }],
+] as const;
+
+const neverRun = () => expect.unreachable();
+
+const WAITS: Record<string, Wait> = {
+  acquire: (locks, name) => locks.acquire(name),
+  acquireAll: (locks, name) => locks.acquireAll([`a-${name}`, name]),
+  lockedIfPossible: (locks, name) => lockedIfPossible(locks, name, neverRun),
+  "lockedIfPossible over a wrapper that drops its options": (locks, name) =>
+    lockedIfPossible({ request: () => locks.request(name, neverRun) }, name, neverRun),
+  "Lock from @upstash/lock": (redis, id) =>
+    new Lock({ id, redis, retry: { attempts: 50, delay: 200 } }).acquire(),
+  Redlock: (locks, name) => new Redlock([locks], { retryCount: 50 }).acquire([name], 30_000),
+};
+
+const codeOf = (wait: Promise<unknown>): Promise<unknown> => wait.catch((error) => error.code ?? error);
+
+onEveryEngine("the end of a wait", (fixture) => {
+  describe.each(FAULTS)("if the database %s", (_, fault) => {
+    it.each(Object.entries(WAITS))("%s rejects with unavailable", async (_, wait) => {
+      const { name } = await heldName(fixture);
+      const { locks, network } = fixture.client();
+      const code = codeOf(wait(locks, name));
+      await untilWaiting(fixture, name, 1);
+      network.fail({ ...fault, ...ALWAYS });
+      expect(await code).toBe("unavailable");
+    });
+
+    it("all 100 of a client's waiters reject with unavailable, on time", async () => {
+      const { name } = await heldName(fixture);
+      const { locks, network } = fixture.client();
+      const started = performance.now();
+      const codes = Promise.all(Array.from({ length: 100 }, () => codeOf(locks.acquire(name))));
+      await untilWaiting(fixture, name, 100);
+      // Start after the catch-up polls, so that most waiters only poll again as their wait ends.
+      await sleep(2000);
+      network.fail({ ...fault, ...ALWAYS });
+      expect(new Set(await codes)).toEqual(new Set(["unavailable"]));
+      expect(performance.now() - started).toBeLessThan(10_100);
+    });
+
+    it("a latch's wait rejects with unavailable", async () => {
+      const { locks, network } = polling(fixture);
+      const waiting = locks.latch(fixture.name(), { count: 1 }).wait();
+      await sleep(1000);
+      network.fail({ ...fault, ...ALWAYS });
+      await expect(waiting).rejects.toMatchObject({ code: "unavailable" });
+    });
+
+    it.each([
+      ["only for the last poll", 9800, 10_000],
+      ["but recovers before the end", 2000, 8000],
+    ])("%s, 100 waiters reject with timeout", async (_, fromMs, untilMs) => {
+      const { name } = await heldName(fixture);
+      const { locks, network } = fixture.client();
+      const codes = Promise.all(Array.from({ length: 100 }, () => codeOf(locks.acquire(name))));
+      await sleep(fromMs);
+      network.fail({ ...fault, ...ALWAYS });
+      await sleep(untilMs - fromMs);
+      expect(network.requests.some(({ faults }) => faults.length > 0)).toBe(true);
+      network.clear();
+      expect(new Set(await codes)).toEqual(new Set(["timeout"]));
+    });
+
+    it("for one name only, a waiter for another name rejects with timeout", async () => {
+      const [down, up] = [await heldName(fixture), await heldName(fixture)];
+      const { locks, network } = fixture.client();
+      const codes = Promise.all([down, up].map(({ name }) => codeOf(locks.acquire(name))));
+      await untilWaiting(fixture, down.name, 1);
+      network.fail({ ...fault, ...ALWAYS, when: (commands) => `${commands}`.includes(`{${down.name}}`) });
+      expect(await codes).toEqual(["unavailable", "timeout"]);
+    });
+  });
+
+  it("is a timeout for a latch if only its last poll hangs", async () => {
+    const { locks, network } = fixture.client();
+    const code = codeOf(locks.latch(fixture.name(), { count: 1 }).wait());
+    await sleep(9800);
+    network.fail({ action: "hang", ...ALWAYS });
+    expect(await code).toBe("timeout");
+  });
+
+  it.each([400, 900, 1500])("is a timeout if every response takes %i ms", async (delayMs) => {
+    const { name } = await heldName(fixture);
+    const codes: Promise<unknown>[] = [];
+    for (let waitMs = 2000; waitMs < 6000; waitMs += 250) {
+      const { locks, network } = polling(fixture);
+      network.fail({ action: "delay-reply", delayMs, ...ALWAYS });
+      codes.push(codeOf(locks.acquire(name, { waitMs })));
+    }
+    expect(new Set(await Promise.all(codes))).toEqual(new Set(["timeout"]));
+  });
+});
