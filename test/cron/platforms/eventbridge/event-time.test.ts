@@ -26,11 +26,11 @@ it.each([
   ["\\u003caws.scheduler.scheduled-time\\u003e", ARN, "jsonencode"],
   ["%3Caws.scheduler.scheduled-time%3E", ARN, "jsonencode"],
   ["2026-01-01T02:00:00Z", "<aws.scheduler.schedule-arn>", "jsonencode"],
-  ...["<time>", "$.time", "{{iso8601}}", "now", "undefined", " ", "02:00", "2:00 AM", "1"].map((time) => [
-    time,
-    ARN,
-    `"${time}", isn't a timestamp`,
-  ]),
+  ...[
+    ...["<time>", "$.time", "{{iso8601}}", "now", "undefined", " ", "02:00", "2:00 AM", "1"],
+    ...["rate(5 minutes)", "0 2 * * *", "cron(0 2 1 JAN ? 2026-2030)", "daily-9am", "0900", "09:00+09:00"],
+    ...["0900-1700", "T02:00:00Z", "v1", "nightlyReport0900", "arn:aws:iam::123456789012:root"],
+  ].map((time) => [time, ARN, `"${time}", isn't a timestamp`]),
 ])("runs every invocation and says why if the time is %j and the ARN is %s", async (time, arn, advice) => {
   expect(await deliver(time, arn, ["a", "b", "c", "a"])).toEqual(["by hand a", "by hand b", "by hand c"]);
   expect(console.warn).toHaveBeenCalledWith(expect.stringContaining(advice));
@@ -43,6 +43,16 @@ it.each([
   "2026-01-01",
   "1767232800",
   "4f1c9a07be52d6e3",
+  "{2026/1/1}",
+  "1.1.2026",
+  "20260101",
+  "2026-W01",
+  "1 Jan 2026",
+  "January 1, 2026",
+  "[1767232800]",
+  "1767232800000",
+  "d32c5kddcf5bb8c3",
+  "run 3f2b8c1e-9d4a-4e7b-a1c6-5e8f0b2d7a94",
 ])("skips duplicates and warns if the time is the ID %j", async (time) => {
   expect(await deliver(time, ARN, ["a", "b", "c"])).toEqual([time]);
   expect(console.warn).toHaveBeenCalledWith(expect.stringContaining("skipped as duplicates"));

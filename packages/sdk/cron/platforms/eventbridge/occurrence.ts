@@ -22,11 +22,23 @@ interface Problem {
 const RULE = /^arn:[^:]+:events:[^:]*:[^:]*:rule\/(.+)$/;
 const SCHEDULE = /^arn:[^:]+:scheduler:[^:]*:[^:]*:schedule\/([^/]+\/[^/]+)$/;
 /**
- * Matches a `time` that later events would repeat, which would make them all duplicates: text without digits, a
- * template's placeholder (escaped or not), or a time of day. Other values are still accepted as IDs, because some
- * inputs put one there, such as the time followed by a tenant.
+ * A `time` identifies a run only if it contains a date, an epoch time, or an execution ID. Later events could repeat
+ * any other value, which would make them all duplicates.
  */
-const CONSTANT = /^\s*(\D*$|[<{[$%&#\\]|\d\d?(:\d\d)*\D*$)(?!.*\d{4}-\d\d-\d\d)/;
+const RUN_IDENTIFIERS = [
+  // 2026-01-31, 2026/1/31, 2026-W05, or 20260131
+  /(?<!\d)(19|20)\d\d([-/.]w?\d\d?(?!\d)|[01]\d[0-3]\d)/i,
+  // 31.1.2026
+  /\d[-/.]\d\d?[-/.]20\d\d/,
+  // 31 Jan 2026, or January 31, 2026
+  /(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[ ,./-]+(\d.*)?(19|20)\d\d/i,
+  // Seconds, or a finer unit, since the epoch
+  /(?<!\d)\d{10}(\d{3})*(?!\d)/,
+  // A UUID, or 16 or more hex digits
+  /[\da-f]{8}(-[\da-f]{4}){3}|[\da-f]{16}/i,
+  // 16 or more mixed letters and digits, such as d32c5kddcf5bb8c3
+  /(?=[a-z\d]{16})[a-z]*(\d+[a-z]+){2}\d/i,
+];
 
 export const SET_INPUT =
   "In a rule, pass the event unchanged. In Scheduler, set the input to " +
@@ -48,8 +60,8 @@ const UNREPLACED: Problem = {
  * Prefer {@link withEventBridge}. With this function, all of a rule's targets share one job name, so only one of them
  * runs.
  *
- * @throws HoldfastError `invalid-argument` for other events, or if `time` is a word, a time of day, or an unreplaced
- * placeholder.
+ * @throws HoldfastError `invalid-argument` for other events, or if `time` doesn't contain a date, an epoch time, or a
+ * UUID-like execution ID.
  */
 export function fromEventBridge(event: ScheduledEvent): {
   readonly job: string;
@@ -66,10 +78,10 @@ export function readEvent(event: unknown): Fired | Problem {
   const arn = Array.isArray(resources) ? String(resources[0]) : "";
   const job = (RULE.exec(arn) ?? SCHEDULE.exec(arn))?.[1];
   const text = typeof time === "string" ? time : "";
-  const isConstant = CONSTANT.test(text);
-  if (job !== undefined && !isConstant) return { job, occurrence: text };
+  const isRun = RUN_IDENTIFIERS.some((pattern) => pattern.test(text));
+  if (job !== undefined && isRun) return { job, occurrence: text };
   if (`${text} ${job ?? arn}`.includes("aws.scheduler.")) return UNREPLACED;
-  return text && isConstant ? { cause: describeTime(text), fix: SET_INPUT } : NO_TIME;
+  return text && !isRun ? { cause: describeTime(text), fix: SET_INPUT } : NO_TIME;
 }
 
 export function describeTime(time: string): string {
