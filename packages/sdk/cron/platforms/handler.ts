@@ -52,8 +52,8 @@ interface PlatformOptions {
   /**
    * Maximum time a delivery can hold the lock, including retries. After that, `run.signal` aborts and other runs can
    * start. Range: 1,000 to 86,400,000 ms (24 h). Default: 900,000 (15 min) on Cloudflare or Lambda, and 1,800,000 (30
-   * min) on Vercel or with QStash. If the platform reports a later deadline, the default extends to it, unless you set
-   * both `ttlMs` and `maxRequests`.
+   * min) on Vercel or with QStash. If the platform reports a later deadline, the default extends to it, as far as
+   * `maxRequests` allows with your `ttlMs`.
    */
   readonly lockAtMostForMs?: number;
   /**
@@ -144,8 +144,6 @@ export function createHandler(
   const userOptions = checkOptions(apiName, options);
   // An app that sets either option has chosen its own time limit.
   const hasCustomLimits = userOptions.lockAtMostForMs !== undefined || userOptions.waitMs !== undefined;
-  // Together, these two options limit how long a lease can be renewed, so a longer default could be rejected.
-  const canHoldLonger = userOptions.ttlMs === undefined || userOptions.maxRequests === undefined;
   const defaultLimit = { ms: defaultLimitMs, setting: "lockAtMostForMs" };
   const defaults = {
     // Platforms retry a few times at most, so a skipped delivery could be lost.
@@ -178,8 +176,7 @@ export function createHandler(
       ...defaults,
       ...(timeLimit && { waitMs: waitWithin(timeLimit, defaultLimitMs) }),
       ...run,
-      ...(knownLimit &&
-        canHoldLonger && { lockAtMostForMs: holdUntil(knownLimit, defaultRun.lockAtMostForMs) }),
+      ...(knownLimit && { lockAtMostForMs: holdUntil(knownLimit, defaultRun.lockAtMostForMs, userOptions) }),
       ...zone,
       ...userOptions,
       signal,

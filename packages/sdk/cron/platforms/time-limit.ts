@@ -1,6 +1,8 @@
 import { combineSignals } from "../../core/abort.ts";
 import { sleep } from "../../core/clock.ts";
 import { type Clock, HoldfastError } from "../../core/index.ts";
+import { longestHoldMs, splitBudget } from "../../runs/attempt/budget.ts";
+import type { CommonOptions } from "../../runs/attempt/options.ts";
 import { DAY_MS } from "../../runs/check.ts";
 
 /**
@@ -30,12 +32,14 @@ export function waitWithin({ ms }: TimeLimit, defaultLimitMs: number): number {
 }
 
 /**
- * Returns a `lockAtMostForMs` that lasts until the platform's deadline. If the lock expired sooner, a duplicate could
- * start while the function is still working. It's never below `defaultMs`, which the other options were validated
- * against.
+ * Returns a `lockAtMostForMs` that lasts until the platform's deadline, or as long as `maxRequests` can renew `ttlMs`.
+ * If the lock expired sooner, a duplicate could start while the function is still working. It's never below
+ * `defaultMs`, which the other options were validated against.
  */
-export function holdUntil({ ms }: TimeLimit, defaultMs: number): number {
-  return ms > defaultMs ? Math.min(Math.ceil(ms), DAY_MS) : defaultMs;
+export function holdUntil({ ms }: TimeLimit, defaultMs: number, options: CommonOptions): number {
+  const { maxRequests, ttlMs = Number.POSITIVE_INFINITY } = options;
+  const renewableMs = longestHoldMs(splitBudget(maxRequests), ttlMs);
+  return ms > defaultMs ? Math.min(Math.ceil(ms), renewableMs, DAY_MS) : defaultMs;
 }
 
 /**

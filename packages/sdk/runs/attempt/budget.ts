@@ -34,6 +34,11 @@ export function splitBudget(maxRequests: number | undefined): RequestBudget {
   return { waiting: share, renewals: share, rounds: 1 + Math.floor(share / REQUESTS_PER_RETRY) };
 }
 
+/** Returns the longest `lockAtMostForMs` that `ttlWithin` accepts with this TTL. */
+export function longestHoldMs({ renewals }: RequestBudget, ttlMs: number): number {
+  return Math.floor((renewals * ttlMs) / RENEWALS_PER_TTL);
+}
+
 /**
  * Returns a TTL long enough that the budgeted renewals can keep the lease alive for `lockAtMostForMs`.
  *

@@ -49,7 +49,9 @@ it.each<[number, CronHandlerOptions]>([
 it.each<[number, CronHandlerOptions]>([
   [30, {}],
   [20, { lockAtMostForMs: 20 * MINUTE_MS }],
+  [30, { ttlMs: 5 * MINUTE_MS, maxRequests: 1000 }],
   // The renewals that these options allow can't cover 30 minutes.
+  [20, { ttlMs: 120_001, maxRequests: 100 }],
   [15, { ttlMs: 90_000, maxRequests: 100 }],
 ])("aborts after %i minutes of a 30-minute timeout with %j", async (minutes, options) => {
   const handler = wrap((_, { run }) => once(run.signal, "abort"), options);
