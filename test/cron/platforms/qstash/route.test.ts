@@ -150,6 +150,23 @@ onEveryEngine("withQStash", (f) => {
     expect([await send(route, "a"), handler.mock.calls.length]).toEqual([500, 0]);
   });
 
+  it.each(["a store", "a store function"])("reads the signing keys from env with %s", async (kind) => {
+    vi.unstubAllEnvs();
+    const store = memoryStore();
+    const route = withQStash("report", vi.fn(), { env, store: kind === "a store" ? store : () => store });
+    expect(await send(route, "a")).toBe(200);
+    expect((await createCron({ store }).status()).jobs).toMatchObject([{ job: "report" }]);
+  });
+
+  it("passes a store function's error to the framework without calling the handler", async () => {
+    const [handler, error] = [vi.fn(), new Error("no binding")];
+    const store = () => {
+      throw error;
+    };
+    await expect(withQStash("report", handler, { store })(await message("a"))).rejects.toBe(error);
+    expect(handler).not.toHaveBeenCalled();
+  });
+
   it("doesn't call a store that is also a function", async () => {
     const store = Object.assign(vi.fn(), memoryStore());
     expect(await send(withQStash("report", vi.fn(), { store }), "a")).toBe(200);

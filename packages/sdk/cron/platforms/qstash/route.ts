@@ -35,7 +35,8 @@ export interface QStashOptions extends Omit<CronHandlerOptions, "backoff"> {
   /**
    * The object to read the database's variables and `HOLDFAST_NAMESPACE` from. It replaces the default, so it must
    * include the database's variables. The signing keys and `CRON_SECRET` are read from it first, and then from the
-   * default. It can't be combined with `store`. Default: the Worker's `env`, or the process's environment variables.
+   * default. With `store`, only those secrets are read from it. Default: the Worker's `env`, or the process's
+   * environment variables.
    */
   readonly env?: object;
   /**
@@ -156,7 +157,8 @@ function checkOptions(options: Options<never>): CronHandlerOptions {
     throw invalid("withQStash doesn't support backoff. Configure retries in QStash instead.");
   if (shared.onMissed && !shared.schedule)
     throw invalid("onMissed needs a schedule: pass one, such as 0 2 * * *.");
-  const { store, ...others } = shared;
+  // With a store function, `env` only supplies the signing keys and `CRON_SECRET`, which `authorize` reads.
+  const { store, env: _env, ...others } = shared;
   return isStoreFunction(store) ? others : shared;
 }
 
