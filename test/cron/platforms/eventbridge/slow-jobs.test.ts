@@ -69,14 +69,16 @@ it.each<[number, CronHandlerOptions]>([
 });
 
 /** Fires a 2.5-minute job every minute for 20 minutes. Returns how each invocation ended, and after how many seconds. */
-async function fireEveryMinute(options: CronHandlerOptions) {
+async function fireEveryMinute(options: CronHandlerOptions, retryDelaysMs: readonly number[] = []) {
   vi.setSystemTime(START);
   const { work, counts } = timedWork(150_000);
   const handler = wrap(work, options);
   const fire = async (_: unknown, minute: number) => {
     await sleep(minute * MINUTE_MS + 20_000);
     const began = Date.now();
-    const end = await invoke(handler, eventAt(minute * MINUTE_MS), contextFor(TIMEOUT_MS));
+    const deliver = () => invoke(handler, eventAt(minute * MINUTE_MS), contextFor(TIMEOUT_MS));
+    let end = await deliver();
+    for (const delayMs of retryDelaysMs) if (end !== "ok") end = await sleep(delayMs).then(deliver);
     return `${end} after ${Math.round((Date.now() - began) / 1000)}`;
   };
   return { ends: await finish(Promise.all(Array.from({ length: 20 }, fire))), counts };
@@ -86,6 +88,12 @@ it("stops waiting when the next run is due with a rate, as it does with a cron e
   const withRate = await fireEveryMinute({ schedule: "rate(1 minute)" });
   expect(withRate).toEqual(await fireEveryMinute({ schedule: "cron(* * * * ? *)" }));
   expect(withRate.ends.slice(0, 3)).toEqual(["ok after 150", "error after 40", "ok after 180"]);
+});
+
+it("treats Lambda's retries the same with a rate as with a cron expression", async () => {
+  const retryDelaysMs = [MINUTE_MS, 2 * MINUTE_MS];
+  const withRate = await fireEveryMinute({ schedule: "rate(1 minute)" }, retryDelaysMs);
+  expect(withRate).toEqual(await fireEveryMinute({ schedule: "cron(* * * * ? *)" }, retryDelaysMs));
 });
 
 it("succeeds at once without running if overlap is 'skip' and another run is working", async () => {
