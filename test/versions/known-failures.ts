@@ -38,4 +38,14 @@ export const KNOWN_FAILURES: readonly KnownFailure[] = [
     /to throw error including 'was not free'/,
     "The busy lock was released, and four tries for the next one went unanswered. That's an outage.",
   ],
+  [
+    /eventbridge\/handler\.test\.ts > .* > with \{"overlap":"skip"\}, explains a lock held by the run from 1 minutes ago$/,
+    /promise resolved "undefined" instead of rejecting/,
+    "A new occurrence that the app chose to skip now succeeds. Failing sent its event to the dead-letter queue.",
+  ],
+  [
+    /qstash\/signature\.test\.ts > logs why it rejects .*\/base\/api\/report/,
+    /to contain 'basePath'/,
+    "A message whose path prefix the host removed is now accepted. Rejecting it broke apps with a basePath.",
+  ],
 ];
