@@ -41,7 +41,7 @@ export const KNOWN_FAILURES: readonly KnownFailure[] = [
   [
     /eventbridge\/handler\.test\.ts > .* > with \{"overlap":"skip"\}, explains a lock held by the run from 1 minutes ago$/,
     /promise resolved "undefined" instead of rejecting/,
-    "A new occurrence that the app chose to skip now succeeds. Failing sent its event to the dead-letter queue.",
+    "An occurrence that the app chose to skip now succeeds. Failing sent its event to the dead-letter queue.",
   ],
   [
     /qstash\/signature\.test\.ts > logs why it rejects .*\/base\/api\/report/,

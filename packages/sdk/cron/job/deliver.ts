@@ -68,7 +68,7 @@ async function runOccurrence<T>(context: JobContext, run: ParsedRun, fn: Work<T>
   const scheduledAt = at === undefined ? undefined : new Date(at);
   const onBegan = (attempt: number, previousAt: number | null) =>
     reportMissed(context, run, attempt, previousAt);
-  return perform(context, { ...run.plan, onBegan, onHeld: run.origin.onHeld }, async (attempt) => {
+  return perform(context, { ...run.plan, onBegan }, async (attempt) => {
     const result = await fn({ ...run.task, scheduledAt, ...attempt });
     if (isUnsuccessfulResponse(result)) throw new FailedResponse(result);
     return result;

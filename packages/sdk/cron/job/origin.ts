@@ -10,6 +10,4 @@ export interface Origin {
   readonly waitsUntilNextTime?: boolean;
   /** Maximum requests to spend waiting, on platforms that limit them. Overridden by `maxRequests`. */
   readonly maxWaitRequests?: number;
-  /** Called with the lock holder's occurrence, if it has one, when the job's lock is busy. */
-  readonly onHeld?: (occurrence: unknown) => void;
 }

@@ -109,7 +109,6 @@ async function isHeldForTask<T>({ context, plan, requests }: DeliveryState<T>): 
     return context.locks.inspect(lockName);
   });
   const metadata = holders[0]?.metadata as { occurrence?: unknown } | null | undefined;
-  plan.onHeld?.(metadata?.occurrence);
   return "job" in params.task && metadata?.occurrence === params.task.occurrence;
 }
 

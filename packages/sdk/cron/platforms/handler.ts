@@ -36,8 +36,8 @@ interface PlatformOptions {
    */
   readonly timeZone?: string;
   /**
-   * What to do while another occurrence is running: skip this one, queue it, or allow both. With `withEventBridge`, a
-   * new occurrence that's skipped for an earlier one succeeds, so Lambda doesn't retry it. Default: `queue`.
+   * What to do while another occurrence is running: skip this one, queue it, or allow both. With `withEventBridge`, an
+   * invocation that `skip` skips succeeds, so Lambda doesn't retry it. Default: `queue`.
    */
   readonly overlap?: "skip" | "queue" | "allow";
   /** What to do if this occurrence is running elsewhere: skip it or wait for its result. Default: `wait`. */

@@ -10,7 +10,6 @@ import { withRun } from "../with-run.ts";
 import { callHandler, type LambdaHandler } from "./call.ts";
 import { describeInvocation } from "./firing.ts";
 import type { ScheduledEvent } from "./occurrence.ts";
-import { isNextFiring } from "./overlap.ts";
 import { untilNextRateMs } from "./rate.ts";
 
 /** The default `lockAtMostForMs`, unless the invocation has more time left. */
@@ -39,8 +38,8 @@ export interface LambdaContext {
  *
  * The invocation fails, so that Lambda retries it, if the handler throws or returns a `statusCode` that is a 5xx or a
  * temporary rejection such as 429. It also fails if the database is unavailable, or if another run holds the lock for
- * more than half of the remaining time or until `schedule` next fires. With `overlap: "skip"`, it returns `undefined`
- * instead if its event is less than a minute old and the running occurrence was scheduled at least a minute earlier.
+ * more than half of the remaining time or until `schedule` next fires. With `overlap: "skip"`, an invocation that finds
+ * another occurrence running returns `undefined` instead.
  *
  * @param job - The job's name. Give each function its own. If one rule invokes the function with different inputs, pass
  *   a function of the handler's arguments that returns a name for each. The invocation fails if it returns no name, or
@@ -95,14 +94,10 @@ export function withEventBridge<
     // work that can't finish. Waiting past the next run would let a slow job build a backlog.
     const waitMs = Math.floor(Math.min(knownLimit.ms / 2, untilNextRateMs(options.schedule, scheduledAt)));
     const background: Promise<unknown>[] = [];
-    let heldFor: unknown;
-    const onHeld = (holder: unknown) => {
-      heldFor = holder;
-    };
     const firing = {
       client: { host: "lambda", waitUntil: (work: Promise<unknown>) => void background.push(work) },
       run: { ...platform.run, job: name, occurrence, waitMs },
-      origin: { ...origin, onHeld },
+      origin,
       knownLimit,
     };
     try {
@@ -113,7 +108,7 @@ export function withEventBridge<
           // `finally` block waits for it while there's time.
           if (!isUnsuccessfulResponse(result)) resolve(result);
           return result;
-        }).then((outcome) => checkOutcome(outcome, options, heldFor));
+        }).then((outcome) => checkOutcome(outcome, options));
         background.push(
           delivered.then((done) => resolve("result" in done ? done.result : undefined), reject),
         );
@@ -142,16 +137,15 @@ function checkOptions(options: CronHandlerOptions): CronHandlerOptions {
 function checkOutcome(
   outcome: Outcome<unknown>,
   { overlap, whenRunning }: CronHandlerOptions,
-  heldFor: unknown,
 ): Outcome<unknown> {
   const why = outcome.outcome === "skipped" && outcome.why;
   // The app chose to drop this run. Failing would raise alarms and send its event to the dead-letter queue.
-  if (why === "overlap" && overlap === "skip" && isNextFiring(outcome.occurrence, heldFor)) {
+  if (why === "overlap" && overlap === "skip") {
     console.info(`holdfast: skipped ${outcome.job} ${outcome.occurrence}: another run holds the job's lock.`);
     return outcome;
   }
   // `requireDone` would also throw, but its error advises turning on waiting, which is already the default here.
-  if ((why === "overlap" && overlap !== "skip") || (why === "running" && whenRunning !== "skip"))
+  if (why === "overlap" || (why === "running" && whenRunning !== "skip"))
     throw new HoldfastError(
       "timeout",
       `timed out waiting for another run of the job ${JSON.stringify(outcome.job)}, so the handler didn't start. To ` +
