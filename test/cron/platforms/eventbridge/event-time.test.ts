@@ -52,6 +52,7 @@ it.each([
   "[1767232800]",
   "1767232800000",
   "d32c5kddcf5bb8c3",
+  "dkcfkddcf5bbacce",
   "run 3f2b8c1e-9d4a-4e7b-a1c6-5e8f0b2d7a94",
 ])("skips duplicates and warns if the time is the ID %j", async (time) => {
   expect(await deliver(time, ARN, ["a", "b", "c"])).toEqual([time]);

@@ -37,7 +37,7 @@ const RUN_IDENTIFIERS = [
   // A UUID, or 16 or more hex digits
   /[\da-f]{8}(-[\da-f]{4}){3}|[\da-f]{16}/i,
   // 16 or more mixed letters and digits, such as d32c5kddcf5bb8c3
-  /(?=[a-z\d]{16})[a-z]*(\d+[a-z]+){2}\d/i,
+  /(?=[a-z\d]{16})[a-z]*\d+[a-z]/i,
 ];
 
 export const SET_INPUT =
