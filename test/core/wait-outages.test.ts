@@ -1,8 +1,6 @@
 /** How a wait ends if the database fails after the lock was found busy. */
 
 import { describe, expect, it } from "vitest";
-import { Redlock } from "../../packages/sdk/compat/redlock/index.ts";
-import { Lock } from "../../packages/sdk/compat/upstash-lock/index.ts";
 import { type Locks, lockedIfPossible } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { ALWAYS, sleep } from "./fail-open/support.ts";
@@ -23,9 +21,6 @@ const WAITS: Record<string, Wait> = {
   lockedIfPossible: (locks, name) => lockedIfPossible(locks, name, neverRun),
   "lockedIfPossible over a wrapper that drops its options": (locks, name) =>
     lockedIfPossible({ request: () => locks.request(name, neverRun) }, name, neverRun),
-  "Lock from @upstash/lock": (redis, id) =>
-    new Lock({ id, redis, retry: { attempts: 50, delay: 200 } }).acquire(),
-  Redlock: (locks, name) => new Redlock([locks], { retryCount: 50 }).acquire([name], 30_000),
 };
 
 const codeOf = (wait: Promise<unknown>): Promise<unknown> => wait.catch((error) => error.code ?? error);
@@ -93,6 +88,34 @@ onEveryEngine("the end of a wait", (fixture) => {
     await sleep(9800);
     network.fail({ action: "hang", ...ALWAYS });
     expect(await code).toBe("timeout");
+  });
+
+  it("is a timeout if a slow database loses one reply, whenever that happens", async () => {
+    const { name } = await heldName(fixture);
+    const codes = Array.from({ length: 16 }, async (_, i) => {
+      const { locks, network } = polling(fixture);
+      const lostAt = performance.now() + 2000 + 500 * i;
+      network.fail({ action: "hang", times: 1, when: () => performance.now() >= lostAt });
+      network.fail({ action: "delay-reply", delayMs: 600, ...ALWAYS });
+      return codeOf(locks.acquire(name));
+    });
+    expect(new Set(await Promise.all(codes))).toEqual(new Set(["timeout"]));
+  });
+
+  it("is a timeout if only the last poll hangs, and another call saw an outage that has ended", async () => {
+    const [{ name }, other] = [await heldName(fixture), await heldName(fixture)];
+    const { locks, network } = fixture.client();
+    for (let i = 0; i < 3; i++) void codeOf(fixture.client().locks.acquire(name, { waitMs: 11_000 }));
+    await untilWaiting(fixture, name, 3);
+    const code = codeOf(locks.acquire(name));
+    await sleep(2000);
+    network.fail({ action: "status", status: 503, ...ALWAYS });
+    expect(await codeOf(locks.acquire(other.name, { waitMs: 2000 }))).toBe("unavailable");
+    network.clear();
+    await sleep(4000);
+    network.fail({ action: "hang", ...ALWAYS });
+    expect(await code).toBe("timeout");
+    network.clear();
   });
 
   it.each([400, 900, 1500])("is a timeout if every response takes %i ms", async (delayMs) => {

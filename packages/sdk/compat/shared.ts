@@ -1,4 +1,5 @@
 import type { LocksOptions } from "../core/calls/context.ts";
+import { systemClock } from "../core/clock.ts";
 import { hasCode } from "../core/errors.ts";
 import type { Mutexes } from "../core/kinds/mutexes.ts";
 import type { Lease } from "../core/lease/lease.ts";
@@ -68,10 +69,20 @@ export async function tryThenWait(
   acquire: (waitMs: number) => Promise<Lease>,
   waitMs: number,
 ): Promise<Lease> {
+  let busy: unknown;
   try {
     return await acquire(0);
   } catch (error) {
     if (!hasCode(error, "timeout") || waitMs <= 0) throw error;
+    busy = error;
   }
-  return await acquire(waitMs);
+  const started = systemClock.now();
+  try {
+    return await acquire(waitMs);
+  } catch (error) {
+    // If `waitMs` runs out during a request, the error can be `unavailable` even though the store is up. So once the
+    // wait is over, throw the first try's error instead, which says that the lock is busy.
+    const cutShort = hasCode(error, "unavailable") && systemClock.now() - started >= waitMs;
+    throw cutShort ? busy : error;
+  }
 }

@@ -96,7 +96,7 @@ export function createContext<Commands extends LeaseCommands>(
       commands,
       manager,
       awaited: new Set(),
-      health: { isDown: false },
+      health: {},
       wakeUps: new WakeUps(clock, subscribe, channel, { isHolding: () => manager.leases.size > 0, shared }),
       channel: subscribe && channel,
       owner,

@@ -4,24 +4,26 @@ import type { WaitContext } from "./context.ts";
 
 type Context = Pick<WaitContext, "clock" | "health">;
 
+/** How long a call relies on another call's finding that the store is down. */
+const SHARED_MS = 1000;
+
 /**
  * Decides whether a wait that ran out of time should report an outage instead of a timeout.
  *
- * One unanswered request proves nothing, because the end of the wait can cut it short. The store counts as down once a
- * request is still being retried well after its response was due. A waiter far back in the queue may only poll as its
- * wait ends, so it relies on what the client's other calls have seen.
+ * One unanswered request proves nothing, because a reply can be lost, and the end of the wait can cut a request short.
+ * The store counts as down if a request is still being retried well after its response was due, and the first retry's
+ * response is overdue too. A waiter far back in the queue may only poll as its wait ends, so it relies on the client's
+ * other calls.
  */
 export class OutageDetector {
   /** The latest error since the last reply. */
   cause: unknown;
   readonly #context: Context;
-  /** How long the store can be silent without counting as down. Longer for a slow store. */
-  #graceMs = LAST_TRY_MS;
+  /** How long a response should take at most: two round trips. */
+  #dueMs = 0;
   #repliedAt = 0;
-  #sentAt = 0;
-  /** When the first try since the last reply was sent. */
-  #unansweredAt: number | undefined;
-  #isDown = false;
+  /** When each try since the last reply was sent. */
+  #unanswered: number[] = [];
 
   constructor(context: Context) {
     this.#context = context;
@@ -29,16 +31,16 @@ export class OutageDetector {
 
   /** Call before every try, including retries. */
   onSend(): void {
-    this.#sentAt = this.#context.clock.now();
-    this.#unansweredAt ??= this.#sentAt;
-    if (this.#sentAt - this.#unansweredAt > this.#graceMs) this.#isDown = this.#context.health.isDown = true;
+    const now = this.#context.clock.now();
+    this.#unanswered.push(now);
+    this.#shareIfDown(now);
   }
 
   onReply(): void {
     this.#repliedAt = this.#context.clock.now();
-    this.#graceMs = LAST_TRY_MS + 2 * (this.#repliedAt - this.#sentAt);
-    this.#unansweredAt = this.cause = undefined;
-    this.#isDown = this.#context.health.isDown = false;
+    this.#dueMs = 2 * (this.#repliedAt - (this.#unanswered.at(-1) ?? this.#repliedAt));
+    this.#unanswered = [];
+    this.cause = this.#context.health.downAt = undefined;
   }
 
   /**
@@ -47,15 +49,20 @@ export class OutageDetector {
    */
   error(): HoldfastError | undefined {
     const { clock, health } = this.#context;
+    const now = clock.now();
     // A recent reply outweighs other calls' failures, which may come from another shard.
-    const isDown = this.#isDown || (health.isDown && clock.now() - this.#repliedAt > this.#graceMs);
-    if (!isDown) return undefined;
-    return new HoldfastError(
-      "unavailable",
-      "the lock store stopped responding during the wait; retry later.",
-      {
-        cause: this.cause,
-      },
-    );
+    const isSilent = now - this.#repliedAt > LAST_TRY_MS + this.#dueMs;
+    const isDownForOthers = health.downAt !== undefined && now - health.downAt < SHARED_MS;
+    if (!this.#shareIfDown(now) && !(isSilent && isDownForOthers)) return undefined;
+    const message = "the lock store was unavailable when the wait ended; retry later.";
+    return new HoldfastError("unavailable", message, { cause: this.cause });
+  }
+
+  #shareIfDown(now: number): boolean {
+    const [first = now, second = now] = this.#unanswered;
+    const latest = this.#unanswered.at(-1) ?? now;
+    const isDown = latest - first > LAST_TRY_MS + this.#dueMs && now - second > this.#dueMs;
+    if (isDown) this.#context.health.downAt = now;
+    return isDown;
   }
 }
