@@ -111,7 +111,7 @@ test("reports an outage, not a rejection, while Redis restarts", async () => {
 test("asks for a retry instead of rejecting an API key if the reply to its lookup is QUEUED", async () => {
   const { service, app } = startService();
   const headers = await readerOf(service, "a");
-  srh().queueNext(([name]) => name?.toUpperCase() === "HGET");
+  srh().collideNext(([name]) => name?.toUpperCase() === "HGET");
   expectProblem(await send(app, "GET", "/v1/locks/a", { headers }), 503, "unavailable");
   expect((await send(app, "GET", "/v1/locks/a", { headers })).status).toBe(200);
 });

@@ -24,8 +24,11 @@ export interface Srh extends AsyncDisposable {
   readonly received: (readonly unknown[])[];
   /** While true, commands get HTTP 500, as they do while Redis restarts. */
   isRedisDown: boolean;
-  /** Runs the next matching command inside another client's transaction, so its reply is `QUEUED`. */
-  queueNext(matches: (command: Command) => boolean): void;
+  /**
+   * Makes the next matching command share a connection with another client. A plain command lands in that client's
+   * transaction, so its reply is `QUEUED`. A transaction gets that client's command, so its reply has an extra row.
+   */
+  collideNext(matches: (command: Command) => boolean): void;
 }
 
 export async function startSrh(): Promise<Srh> {
@@ -35,9 +38,9 @@ export async function startSrh(): Promise<Srh> {
     stack.adopt(new Redis(redisUrl), (connection) => connection.disconnect()),
   );
   let turn = 0;
-  let isQueued: ((command: Command) => boolean) | undefined;
+  let shouldCollide: ((command: Command) => boolean) | undefined;
 
-  /** Writes the commands to the next connection all at once, so only `queueNext` causes a collision. */
+  /** Writes the commands to the next connection all at once, so only `collideNext` causes a collision. */
   function send(...commands: Command[]): Promise<Row[]> {
     const connection = pool[turn++ % POOL_SIZE] as Redis;
     const rows = commands.map(([name = "", ...args]) =>
@@ -50,15 +53,21 @@ export async function startSrh(): Promise<Srh> {
     return Promise.all(rows);
   }
 
+  function collides(command: Command): boolean {
+    if (!shouldCollide?.(command)) return false;
+    shouldCollide = undefined;
+    return true;
+  }
+
   async function run(command: Command): Promise<Row> {
-    if (!isQueued?.(command)) return (await send(command))[0] as Row;
-    isQueued = undefined;
+    if (!collides(command)) return (await send(command))[0] as Row;
     return (await send(["MULTI"], command, ["EXEC"]))[1] as Row;
   }
 
   async function runAll(path: string, commands: Command[]): Promise<Row | Row[]> {
     if (path === "/multi-exec") {
-      const row = (await send(["MULTI"], ...commands, ["EXEC"])).at(-1) as Row;
+      const foreign = commands.some(collides) ? [["PING"]] : [];
+      const row = (await send(["MULTI"], ...foreign, ...commands, ["EXEC"])).at(-1) as Row;
       return "error" in row ? row : (row.result as unknown[]).map((result) => ({ result }));
     }
     const rows: Row[] = [];
@@ -70,12 +79,18 @@ export async function startSrh(): Promise<Srh> {
     const { method, url: path = "", headers } = request;
     if (method === "POST" && headers["content-type"] !== "application/json")
       return [400, { error: "The content type must be application/json." }];
-    if (method !== "POST" || !PATHS.includes(path)) return [404, { error: "SRH: no such endpoint." }];
+    if (method !== "POST" || !PATHS.includes(path))
+      return [404, { error: "SRH: Endpoint not found. SRH might not support this feature yet." }];
     const body = await json(request);
     const commands = (path === "/" ? [body] : body) as Command[];
     srh.received.push(...commands);
-    if (headers.authorization !== `Bearer ${TOKEN}`) return [401, { error: "That token is unknown" }];
-    if (srh.isRedisDown) return [500, { error: "SRH: no connection to Redis." }];
+    if (!headers.authorization) return [400, { error: "Missing/Invalid authorization header" }];
+    if (headers.authorization !== `Bearer ${TOKEN}`) return [401, { error: "Invalid token" }];
+    if (srh.isRedisDown)
+      return [
+        500,
+        { error: "SRH: Unable to connect to the Redis server. See SRH logs for more information." },
+      ];
     const rows = await runAll(path, commands);
     const encode = (row: Row) =>
       "error" in row ? row : { result: toJson(row.result, headers["upstash-encoding"] === "base64") };
@@ -94,8 +109,8 @@ export async function startSrh(): Promise<Srh> {
     token: TOKEN,
     received: [],
     isRedisDown: false,
-    queueNext(matches) {
-      isQueued = matches;
+    collideNext(matches) {
+      shouldCollide = matches;
     },
     [Symbol.asyncDispose]: () => owned.disposeAsync(),
   };

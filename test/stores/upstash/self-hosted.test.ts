@@ -79,14 +79,14 @@ describe.each(STORES)("%s", (_, makeStore) => {
     await increment();
     await (await locks.acquire("queued")).release();
 
-    srh().queueNext(isScript);
+    srh().collideNext(isScript);
     const lease = await locks.acquire("queued");
-    srh().queueNext(([name]) => name === "SCAN");
+    srh().collideNext(([name]) => name === "SCAN");
     expect((await locks.list()).locks).toContainEqual(
       expect.objectContaining({ name: "queued", lastFence: lease.fence }),
     );
     let scripts = 0;
-    srh().queueNext((command) => isScript(command) && ++scripts === 2);
+    srh().collideNext((command) => isScript(command) && ++scripts === 2);
     await increment();
     expect(await new Redis({ url: srh().url, token: srh().token }).get(key)).toBe(2);
   });
