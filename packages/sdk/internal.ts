@@ -65,4 +65,4 @@ export type { FoundJob } from "./runs/commands/replies.ts";
 export type { ForgetAsk } from "./runs/commands/task-commands.ts";
 export { type InspectsLocks, inspectLocks, type LockState } from "./runs/commands/task-reader.ts";
 export { backendContext } from "./runs/context.ts";
-export { findHiddenStatus } from "./stores/upstash/hidden-status.ts";
+export { createStatusFinder, type FindStatus } from "./stores/upstash/hidden-status.ts";

@@ -108,6 +108,15 @@ test("reports an outage, not a rejection, while Redis restarts", async () => {
   expectProblem(await send(app, "GET", "/v1/locks/a", { headers }), 503, "unavailable");
 });
 
+test("sends one PING for any number of consecutive requests in an outage", async () => {
+  const { service, app } = startService();
+  const headers = await readerOf(service, "a");
+  srh().isRedisDown = true;
+  for (let i = 0; i < 5; i++)
+    expectProblem(await send(app, "GET", "/v1/locks/a", { headers }), 503, "unavailable");
+  expect(srh().received.filter(([name]) => name === "PING")).toHaveLength(1);
+});
+
 test("asks for a retry instead of rejecting an API key if the reply to its lookup is QUEUED", async () => {
   const { service, app } = startService();
   const headers = await readerOf(service, "a");

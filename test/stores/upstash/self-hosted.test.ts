@@ -1,3 +1,4 @@
+import { text } from "node:stream/consumers";
 import { Redis } from "@upstash/redis";
 import { Redis as OldestRedis } from "upstash-redis-oldest";
 import { describe, expect, test, vi } from "vitest";
@@ -42,7 +43,6 @@ describe.each(STORES)("%s", (_, makeStore) => {
   test.each([
     [502, { error: "Bad Gateway" }],
     [503, { message: "no healthy upstream" }],
-    [503, { error: "ERR the engine is not responding" }],
     [429, { error: "Slow down" }],
   ])("retries until the wait ends after HTTP %i with %j", async (status, body) => {
     await using proxy = await serve((_, response) => response.writeHead(status).end(JSON.stringify(body)));
@@ -52,13 +52,6 @@ describe.each(STORES)("%s", (_, makeStore) => {
     };
     const locks = createLocks({ store: makeStore({ url: proxy.url, token: "a-token" }), onEvent });
     await expect(locks.acquire("a", { signal: caller.signal })).rejects.toBe("still retrying");
-  });
-
-  test("fails with unauthorized after one attempt if the token is wrong", async () => {
-    const store = makeStore({ url: srh().url, token: "wrong-token" });
-    const running = store.run(await createScript("return 1"), [], [], { patienceMs: 60_000 });
-    await expect(running).rejects.toMatchObject({ code: "unauthorized" });
-    expect(scriptsSent()).toBe(1);
   });
 
   test("gives up without waiting if the path is wrong or the script fails", async () => {
@@ -100,6 +93,53 @@ describe.each(STORES)("%s", (_, makeStore) => {
     const update = vi.fn((_: string | null) => "QUEUED");
     for (let i = 0; i < 2; i++) await locks.update(key, update, { valueTtlMs: 60_000 });
     expect(update.mock.calls.map(([value]) => value)).toEqual(["1", "QUEUED"]);
+  });
+});
+
+test("restStore fails with unauthorized after one attempt if the token is wrong", async () => {
+  const store = restStore({ url: srh().url, token: "wrong-token" });
+  const running = store.run(await createScript("return 1"), [], [], { patienceMs: 60_000 });
+  await expect(running).rejects.toMatchObject({ code: "unauthorized" });
+  expect(scriptsSent()).toBe(1);
+});
+
+describe("upstashStore's PING", () => {
+  const pingsSent = () => srh().received.filter(([name]) => name === "PING").length;
+  const makeStore = ({ url, token }: Address) => upstashStore(new Redis({ url, token }), FAST);
+
+  test("is sent at most once per call in an outage, and not by later calls", async () => {
+    const store = makeStore(srh());
+    const script = await createScript("return 1");
+    for (const callers of [20, 1]) {
+      srh().isRedisDown = true;
+      srh().received.length = 0;
+      const onRetry = ({ attempt }: { attempt: number }) => {
+        if (attempt > 3 * FEW_TRIES) srh().isRedisDown = false;
+      };
+      const run = () => store.run(script, [], [], { patienceMs: 60_000, onRetry });
+      expect(await Promise.all(Array.from({ length: callers }, run))).toEqual(Array(callers).fill(1));
+      expect(pingsSent()).toBeLessThanOrEqual(callers === 1 ? 0 : callers);
+    }
+  });
+
+  test("isn't sent after an error from Redis", async () => {
+    const script = await createScript("return redis.error_reply('ERR boom')");
+    await expect(makeStore(srh()).run(script, [], [])).rejects.toThrow("ERR");
+    expect(pingsSent()).toBe(0);
+  });
+
+  test.each([
+    [401, "Account disabled"],
+    [403, "Account disabled"],
+    [503, "Something else"],
+  ])("leaves the server's message in the error if it gets HTTP %i with %j", async (status, error) => {
+    await using proxy = await serve(async (request, response) => {
+      const isPing = (await text(request)) === '["PING"]';
+      response.writeHead(isPing ? status : 403);
+      response.end(JSON.stringify({ error: isPing ? error : "Account disabled" }));
+    });
+    const store = makeStore({ url: proxy.url, token: "a-token" });
+    await expect(store.run(await createScript("return 1"), [], [])).rejects.toThrow("Account disabled");
   });
 });
 

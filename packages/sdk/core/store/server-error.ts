@@ -142,8 +142,9 @@ export function findRetryReason(line: string): Rule["retry"] {
   return rule ? rule.retry : "status";
 }
 
-export function isUnknownError(line: string): boolean {
-  return !classify(line);
+/** Whether an error is unrecognized and lacks the code, such as `ERR`, that Redis starts its errors with. */
+export function isProxyError(line: string): boolean {
+  return !/^[A-Z]+( |$)/.test(line) && !classify(line);
 }
 
 export function findRefusalReason(line: string): RefusalReason | undefined {

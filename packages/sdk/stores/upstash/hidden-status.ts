@@ -1,5 +1,5 @@
-import { type Answer, fetchText, postRequest } from "../../core/store/exchange.ts";
-import { isUnknownError } from "../../core/store/server-error.ts";
+import { fetchText, postRequest } from "../../core/store/exchange.ts";
+import { isProxyError } from "../../core/store/server-error.ts";
 
 /** A REST server that can be reached without the `@upstash/redis` client. */
 export interface Endpoint {
@@ -8,25 +8,36 @@ export interface Endpoint {
   readonly token: string;
 }
 
+/** Returns the status behind the server's message in a client error, if it's a temporary failure (429 or 5xx). */
+export type FindStatus = (line: string, signal: AbortSignal) => Promise<number | undefined>;
+
 /**
  * Recovers the HTTP status that `@upstash/redis` omits from its errors. Each proxy words its errors differently, so
  * only the status tells an outage from a permanent failure. A failure that isn't about the command affects a `PING` too,
- * so this sends one, which Upstash doesn't bill.
- *
- * @param line - The server's message in the client's error.
- * @returns The response, if it reports a temporary failure (429 or 5xx) or a rejected token (401 or 403).
+ * so this sends one, and remembers the result for later attempts.
  */
-export async function findHiddenStatus(
-  { fetch, url, token }: Endpoint,
-  line: string,
-  signal: AbortSignal,
-): Promise<Answer | undefined> {
-  if (!isUnknownError(line)) return undefined;
+export function createStatusFinder({ fetch, url, token }: Endpoint): FindStatus {
   const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
-  const response = await fetchText(fetch, url, postRequest(headers, '["PING"]', signal)).catch(() => {});
-  if (!response || "retry" in response) return undefined;
-  const { status, text } = response;
-  // The PING bypasses the client's middleware and may lack its credentials, so trust a rejection only if it's the same.
-  const isRejected = (status === 401 || status === 403) && text.includes(JSON.stringify(line));
-  return isRejected || status === 429 || status >= 500 ? response : undefined;
+  // Not a promise, because a Worker's requests can't await each other's I/O.
+  let last: { readonly line: string; readonly status: number } | undefined;
+  return async (line, signal) => {
+    if (line !== last?.line && isProxyError(line)) {
+      const response = await fetchText(fetch, url, postRequest(headers, '["PING"]', signal)).catch(() => {});
+      if (response && "status" in response) {
+        const { status, text } = response;
+        // The PING bypasses the client's middleware, so a different message may have a different cause.
+        if ((status === 429 || status >= 500) && messageIn(text) === line) last = { line, status };
+      }
+    }
+    return line === last?.line ? last.status : undefined;
+  };
+}
+
+/** Reads a body as the client does, which reports JSON without an `error` as "undefined". */
+function messageIn(text: string): string | undefined {
+  try {
+    return String(JSON.parse(text).error);
+  } catch {
+    return undefined;
+  }
 }

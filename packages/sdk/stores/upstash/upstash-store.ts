@@ -1,16 +1,12 @@
 import type { Redis } from "@upstash/redis";
-import { type Clock, systemClock } from "../../core/clock.ts";
-import { HoldfastError } from "../../core/errors.ts";
 import { parseUrl } from "../../core/parse-url.ts";
 import { cloudflareError, isOutageStatus } from "../../core/store/cloudflare-error.ts";
 import {
-  type Answer,
   checkEncrypted,
   createStore,
   fetchFailure,
   restListen,
   restReplies,
-  retryAfterMs,
   type SendOutcome,
   type Sent,
   type Store,
@@ -22,7 +18,7 @@ import {
 } from "../../core/store/index.ts";
 import { notConfigured } from "../../core/store/not-configured.ts";
 import { withExplanation, withoutToken } from "../../core/store/redact.ts";
-import { type Endpoint, findHiddenStatus } from "./hidden-status.ts";
+import { createStatusFinder, type Endpoint, type FindStatus } from "./hidden-status.ts";
 import { passOnSyncToken, type SyncingRequester, sendsSyncToken } from "./sync-token.ts";
 
 /** Timeout, retry, and replica acknowledgment options. The client's own retries count toward the timeout. */
@@ -36,8 +32,8 @@ export type UpstashStoreOptions = StoreTiming;
  * Unless you set `readYourWrites: false`, a holder that reads through this client sees the previous holder's writes,
  * even from a replica. To guarantee this, waiters confirm even short leases, which costs a round trip.
  *
- * The client's errors omit the HTTP status. After an unrecognized error, the store sends a `PING` directly to the
- * client's URL to find out whether the server is down.
+ * The client's errors omit the HTTP status. After an unrecognized error from a proxy, the store sends a `PING` directly
+ * to the client's URL to find out whether the server is down.
  *
  * The client's `signal` doesn't abort lock requests, because releases must reach the server.
  *
@@ -55,7 +51,7 @@ export function upstashStore(redis: UpstashRedis, options: UpstashStoreOptions =
     {
       maker: "upstashStore",
       check: () => checkCredentials(requester),
-      send: sendOver(requester, options?.clock ?? systemClock),
+      send: sendOver(requester, endpoint && createStatusFinder(endpoint)),
       opensConnections: true,
       ...describeServer(requester),
       listen: endpoint && restListen(endpoint.fetch, endpoint.url, endpoint.token),
@@ -118,7 +114,7 @@ function findToken(requester: Requester): string {
 }
 
 /** `fetch` errors other than network failures are rethrown. */
-function sendOver(requester: Requester, clock: Clock): Transport["send"] {
+function sendOver(requester: Requester, findStatus: FindStatus | undefined): Transport["send"] {
   return async (commands, signal) => {
     const [single = [], ...others] = commands;
     const request = others.length > 0 ? { path: ["pipeline"], body: commands } : { body: single };
@@ -129,21 +125,11 @@ function sendOver(requester: Requester, clock: Clock): Transport["send"] {
       return withoutToken(restReplies(answer, commands.length) ?? [NOT_THE_PROTOCOL], token);
     } catch (thrown) {
       const outcome = decodeError(thrown, { token, body: JSON.stringify(commands) });
-      const endpoint = findEndpoint(requester);
-      const response =
-        endpoint && "error" in outcome && (await findHiddenStatus(endpoint, outcome.error, signal()));
-      return withoutToken([response ? decodeStatus(response, clock) : outcome], token);
+      const status = "error" in outcome && (await findStatus?.(outcome.error, signal()));
+      if (status) return [{ retry: "status", text: `HTTP ${status}`, isOutage: isOutageStatus(status) }];
+      return withoutToken([outcome], token);
     }
   };
-}
-
-/** Handles a failure's status as `restStore` does. */
-function decodeStatus({ status, headers }: Answer, clock: Clock): SendOutcome {
-  const text = `HTTP ${status}`;
-  if (status === 401 || status === 403)
-    throw new HoldfastError("unauthorized", `the store returned ${text}: check the REST token.`);
-  const afterMs = retryAfterMs(headers.get("retry-after"), clock);
-  return { retry: "status", text, isOutage: isOutageStatus(status), afterMs };
 }
 
 const NOT_THE_PROTOCOL = {

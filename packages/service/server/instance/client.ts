@@ -1,4 +1,4 @@
-import { findHiddenStatus, isQueued } from "@holdfast/sdk/internal";
+import { createStatusFinder, type FindStatus, isQueued } from "@holdfast/sdk/internal";
 import { Redis, type Requester, type UpstashRequest } from "@upstash/redis/cloudflare";
 import { describeErrorPage, describeFetchError } from "../outbound.ts";
 import { type Command, DatabaseUnavailable, TIMEOUT_MS } from "./database.ts";
@@ -40,10 +40,12 @@ export class RedisClient extends Redis {
 /** Every request passes through here, including batches, so call sites needn't handle differences between servers. */
 function wrapRequests(client: Requester, address: Address): void {
   const send = client.request.bind(client);
+  const { url = "", token = "" } = address;
+  const findStatus = createStatusFinder({ fetch: (input, init) => fetch(input, init), url, token });
   client.request = async <Result>(request: UpstashRequest) => {
     const body = toStrings(request.body);
     const response = await send<Result>({ ...request, body }).catch(async (error: Error) => {
-      throw await explainFailure(error, address, body);
+      throw await explainFailure(error, address, body, findStatus);
     });
     // None of the service's values is this word, so the real reply was lost.
     if ([response].flat().some(isQueued)) throw new DatabaseUnavailable("the reply was QUEUED");
@@ -63,8 +65,9 @@ function toStrings(part: unknown): unknown {
  */
 async function explainFailure(
   error: Error,
-  { url = "", token = "" }: Address,
+  { url = "", token }: Address,
   body: unknown,
+  findStatus: FindStatus,
 ): Promise<Error> {
   // These errors quote the response body.
   if (error.name === "UpstashJSONParseError" || error.name === "SyntaxError")
@@ -72,6 +75,6 @@ async function explainFailure(
   if (error.name !== "UpstashError")
     return new DatabaseUnavailable(describeFetchError(error, url, token, JSON.stringify(body)));
   const [line = ""] = error.message.split(", command was: ", 1);
-  const response = await findHiddenStatus({ fetch, url, token }, line, AbortSignal.timeout(TIMEOUT_MS));
-  return response && response.status >= 500 ? new DatabaseUnavailable(`HTTP ${response.status}`) : error;
+  const status = await findStatus(line, AbortSignal.timeout(TIMEOUT_MS));
+  return status && status >= 500 ? new DatabaseUnavailable(`HTTP ${status}`) : error;
 }
