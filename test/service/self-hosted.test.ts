@@ -2,6 +2,9 @@ import type { Hono } from "hono";
 import { expect, test, vi } from "vitest";
 import { createClient } from "../../packages/sdk/client/index.ts";
 import { lockService, type ServiceEvent } from "../../packages/service/server/index.ts";
+import { Batch } from "../../packages/service/server/instance/batch.ts";
+import { RedisClient } from "../../packages/service/server/instance/client.ts";
+import type { Service } from "../../packages/service/server/instance/service.ts";
 import {
   AS_OPERATOR,
   complete,
@@ -18,6 +21,7 @@ import { testSrh } from "../support/srh.ts";
 // Tests the lock service on a self-hosted REST server, which has no event streams.
 
 const srh = testSrh();
+const NEW_KEY = { body: { label: "reader", scopes: ["locks:read"] } };
 const WAKE_UPS = { body: { channel: `wake:${"w".repeat(22)}` } };
 
 function startService(url = srh().url) {
@@ -123,6 +127,41 @@ test("asks for a retry instead of rejecting an API key if the reply to its looku
   srh().collideNext(([name]) => name?.toUpperCase() === "HGET");
   expectProblem(await send(app, "GET", "/v1/locks/a", { headers }), 503, "unavailable");
   expect((await send(app, "GET", "/v1/locks/a", { headers })).status).toBe(200);
+});
+
+const isCommand =
+  (expected: string) =>
+  ([name]: readonly string[]) =>
+    name?.toUpperCase() === expected;
+
+test.each(["HDEL", "SREM"])("revokes an API key if the reply to %s is QUEUED", async (name) => {
+  const { app } = startService();
+  const { id } = (await complete(app, "POST", "/v1/keys", NEW_KEY)).json;
+  srh().collideNext(isCommand(name));
+  expect((await complete(app, "DELETE", `/v1/keys/${id}`)).status).toBe(204);
+  expect((await complete(app, "GET", "/v1/keys")).json.keys).toEqual([]);
+});
+
+test.each(["XADD", "HINCRBY", "PUBLISH", "ZADD"])(
+  "records history without reporting trouble if the reply to %s is QUEUED",
+  async (name) => {
+    const { app, trouble } = startService();
+    srh().collideNext(isCommand(name));
+    await complete(app, "POST", "/v1/locks/a/acquire", { body: { waitMs: 0 } });
+    expect((await complete(app, "GET", "/v1/history")).json.events).toHaveLength(1);
+    expect(trouble).toEqual([]);
+  },
+);
+
+test("fails only the batched read or claim whose reply is QUEUED", async () => {
+  const { redis } = new Batch({ redis: new RedisClient(srh()) } as Service);
+  for (const lost of [() => redis.get("lost"), () => redis.set("lost", "1", { nx: true })]) {
+    srh().collideNext(([, key]) => key === "lost");
+    expect(await Promise.allSettled([lost(), redis.get("other")])).toMatchObject([
+      { reason: { code: "unavailable" } },
+      { value: null },
+    ]);
+  }
 });
 
 test("sends every command argument as a string", async () => {

@@ -1,7 +1,7 @@
 import { createStatusFinder, type FindStatus, isQueued } from "@holdfast/sdk/internal";
 import { Redis, type Requester, type UpstashRequest } from "@upstash/redis/cloudflare";
 import { describeErrorPage, describeFetchError } from "../outbound.ts";
-import { type Command, DatabaseUnavailable, TIMEOUT_MS } from "./database.ts";
+import { type Command, DatabaseUnavailable, QueuedReply, TIMEOUT_MS } from "./database.ts";
 
 export type CommandReply = { readonly result?: unknown; readonly error?: string };
 
@@ -10,9 +10,12 @@ export interface Address {
   readonly token: string | undefined;
 }
 
+type Send = Requester["request"];
+
 /** The client for everything except locks. It returns replies as raw strings. */
 export class RedisClient extends Redis {
   readonly address: Address;
+  readonly #send: Send;
 
   /** @param requester - Replaces the client's transport. */
   constructor({ url, token }: Address, requester?: Requester) {
@@ -27,29 +30,47 @@ export class RedisClient extends Redis {
     });
     this.address = { url, token };
     if (requester) this.client = requester;
-    else wrapRequests(this.client, this.address);
+    const send: Send = this.client.request.bind(this.client);
+    this.#send = requester ? send : adaptRequests(send, this.address);
+    this.client.request = async <Result>(request: UpstashRequest) => {
+      const response = await this.#send<Result>(request);
+      checkReplies(request, response);
+      return response;
+    };
   }
 
+  /** Leaves `QUEUED` replies in place, because the commands belong to different callers, and each checks its own. */
   async sendAll(commands: readonly Command[]): Promise<CommandReply[]> {
-    const replies: unknown = await this.client.request({ path: ["pipeline"], body: commands });
+    const replies: unknown = await this.#send({ path: ["pipeline"], body: commands });
     if (!Array.isArray(replies)) throw new TypeError("The database reply is not an array.");
     return replies;
   }
 }
 
+/** Writes for which the service ignores the reply, or only uses it as a hint to renew a key early. */
+const PLAIN_WRITE =
+  /^(set|del|p?expire|hset|hdel|hincrby|sadd|srem|zadd|zremrangebyscore|xadd|xtrim|publish)$/i;
+
+/** None of the service's values is `QUEUED`, so that reply means that the command ran but its result was lost. */
+function checkReplies({ body }: UpstashRequest, response: unknown): void {
+  const commands = (Array.isArray(response) ? body : [body]) as readonly Command[];
+  for (const [i, reply] of [response as CommandReply].flat().entries()) {
+    if (!isQueued(reply)) continue;
+    const [name, ...args] = commands[i] ?? [];
+    // The reply to SET NX says who won a claim.
+    if (!PLAIN_WRITE.test(String(name)) || args.includes("nx")) throw new QueuedReply();
+  }
+}
+
 /** Every request passes through here, including batches, so call sites needn't handle differences between servers. */
-function wrapRequests(client: Requester, address: Address): void {
-  const send = client.request.bind(client);
+function adaptRequests(send: Send, address: Address): Send {
   const { url = "", token = "" } = address;
   const findStatus = createStatusFinder({ fetch: (input, init) => fetch(input, init), url, token });
-  client.request = async <Result>(request: UpstashRequest) => {
+  return <Result>(request: UpstashRequest) => {
     const body = toStrings(request.body);
-    const response = await send<Result>({ ...request, body }).catch(async (error: Error) => {
+    return send<Result>({ ...request, body }).catch(async (error: Error) => {
       throw await explainFailure(error, address, body, findStatus);
     });
-    // None of the service's values is this word, so the real reply was lost.
-    if ([response].flat().some(isQueued)) throw new DatabaseUnavailable("the reply was QUEUED");
-    return response;
   };
 }
 

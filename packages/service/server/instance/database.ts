@@ -76,4 +76,11 @@ export class DatabaseUnavailable extends Problem {
   }
 }
 
+/** The command ran inside another client's transaction, so its result is unknown. */
+export class QueuedReply extends DatabaseUnavailable {
+  constructor() {
+    super("the reply was QUEUED");
+  }
+}
+
 export type Command = readonly (string | number)[];
