@@ -134,6 +134,16 @@ const isCommand =
   ([name]: readonly string[]) =>
     name?.toUpperCase() === expected;
 
+test("returns a working API key if storing it collides with another client", async () => {
+  const { app } = startService();
+  srh().collideNext((command) => command.some((part) => part.includes("sha256")));
+  const { status, json } = await complete(app, "POST", "/v1/keys", NEW_KEY);
+  expect(status).toBe(201);
+  const headers = { authorization: `Bearer ${json.key}` };
+  expect((await send(app, "GET", "/v1/locks/a", { headers })).status).toBe(200);
+  expect((await complete(app, "GET", "/v1/keys")).json.keys).toMatchObject([{ id: json.id }]);
+});
+
 test.each(["HDEL", "SREM"])("revokes an API key if the reply to %s is QUEUED", async (name) => {
   const { app } = startService();
   const { id } = (await complete(app, "POST", "/v1/keys", NEW_KEY)).json;

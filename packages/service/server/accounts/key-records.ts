@@ -1,7 +1,7 @@
 import { z } from "@hono/zod-openapi";
 import { type KeyInfo, keyInfo, type Scope } from "../../protocol/index.ts";
 import { randomToken } from "../digest.ts";
-import { awaitReply, newerFormat, parseStored } from "../instance/database.ts";
+import { awaitReply, newerFormat, parseStored, QueuedReply } from "../instance/database.ts";
 import type { Service } from "../instance/service.ts";
 
 /** Contains the key's SHA-256 hash, never the key itself. */
@@ -38,11 +38,27 @@ export async function keysOfAll(service: Service): Promise<KeyRecord[]> {
   return recordsIn(await awaitReply(service.redis.hvals(recordsKey(service))));
 }
 
+/**
+ * Stores a record and indexes it atomically, so no key is missing from its tenant's list. It isn't a transaction,
+ * because some REST servers have none, and others let other clients' commands into it.
+ *
+ * KEYS  1  the records
+ *       2  the tenant's index
+ * ARGV  1  the key's ID
+ *       2  the record, as JSON
+ * reply 1
+ */
+const PUT = `
+redis.call('HSET', KEYS[1], ARGV[1], ARGV[2])
+redis.call('SADD', KEYS[2], ARGV[1])
+return 1`;
+
 export async function putKey(service: Service, record: KeyRecord): Promise<void> {
-  const { id, tenant } = record;
-  const both = service.redis.multi();
-  both.hset(recordsKey(service), { [id]: JSON.stringify(record) }).sadd(indexKey(service, tenant), id);
-  await awaitReply(both.exec());
+  const keys = [recordsKey(service), indexKey(service, record.tenant)];
+  await awaitReply(service.redis.eval(PUT, keys, [record.id, JSON.stringify(record)])).catch((error) => {
+    // The script ran, so failing now would leave a key whose secret nobody has seen.
+    if (!(error instanceof QueuedReply)) throw error;
+  });
 }
 
 export async function removeKeys(
