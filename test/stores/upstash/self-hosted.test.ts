@@ -3,6 +3,7 @@ import { Redis } from "@upstash/redis";
 import { Redis as OldestRedis } from "upstash-redis-oldest";
 import { describe, expect, test, vi } from "vitest";
 import { createScript } from "../../../packages/dev/testing/contract/clients.ts";
+import { OutageError } from "../../../packages/sdk/core/errors.ts";
 import { createLocks, type LockEvent, restStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
 import { serve } from "../../support/serve.ts";
@@ -44,6 +45,7 @@ describe.each(STORES)("%s", (_, makeStore) => {
     [502, { error: "Bad Gateway" }],
     [503, { message: "no healthy upstream" }],
     [429, { error: "Slow down" }],
+    [400, { error: "dial tcp 127.0.0.1:6379: connect: connection refused" }],
   ])("retries until the wait ends after HTTP %i with %j", async (status, body) => {
     await using proxy = await serve((_, response) => response.writeHead(status).end(JSON.stringify(body)));
     const caller = new AbortController();
@@ -52,6 +54,15 @@ describe.each(STORES)("%s", (_, makeStore) => {
     };
     const locks = createLocks({ store: makeStore({ url: proxy.url, token: "a-token" }), onEvent });
     await expect(locks.acquire("a", { signal: caller.signal })).rejects.toBe("still retrying");
+  });
+
+  test.each(["10.1.2.3", "[::1]", "cache"])("omits the address if the proxy can't reach %s", async (host) => {
+    const body = JSON.stringify({ error: `dial tcp ${host}:6379: connect: connection refused` });
+    await using proxy = await serve((_, response) => response.writeHead(400).end(body));
+    const store = makeStore({ url: proxy.url, token: "a-token" });
+    const error = await store.run(await createScript("return 1"), [], [], { patienceMs: 0 }).catch((e) => e);
+    expect(error).toBeInstanceOf(OutageError);
+    for (const part of [host, "6379"]) expect(error.message).not.toContain(part);
   });
 
   test("gives up without waiting if the path is wrong or the script fails", async () => {

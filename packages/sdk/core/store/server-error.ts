@@ -40,6 +40,13 @@ const RULES: readonly Rule[] = [
     retry: "busy",
   },
   {
+    // From upstashdis. Requiring a port ensures that `safeServerMessage` stops before the address.
+    beginning: /^dial tcp(?= \S+:\d)/,
+    code: "unavailable",
+    advice: "the REST server can't reach Redis",
+    retry: "busy",
+  },
+  {
     beginning: /^execution timed out/,
     code: "unavailable",
     advice: "the database aborted it",
@@ -230,7 +237,7 @@ export function serverError(script: string, line: string, sent?: readonly string
   const message = advice
     ? `${failed} (${match}): ${advice}.${words}`
     : `${failed} (NOPERM): ${missingPermission(line)}.`;
-  if (/LOADING|DOWN/.test(match)) return new OutageError(code, message);
+  if (/LOADING|DOWN|dial/.test(match)) return new OutageError(code, message);
   if (match === "CROSSSLOT") return new CrossSlotError(code, message);
   // The script may have written data. That includes `too-large`, because Upstash uses the same error for an oversized
   // request and an oversized reply, and it rejects a reply only after the script has run.
