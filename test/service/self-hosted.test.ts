@@ -85,18 +85,24 @@ test("hands a lock to a waiting client by polling, without reporting trouble", a
 });
 
 test.each([
-  [200, 422],
-  [400, 422],
-  [403, 422],
-  [405, 422],
-  [501, 422],
-  [401, 503],
-  [408, 503],
-  [429, 503],
-  [502, 503],
-])("if /subscribe answers %i with JSON, /v1/wake-ups answers %i", async (status, expected) => {
+  [200, { result: ["subscribe", "wake:w", 1] }, 422],
+  [400, { error: '[{ "message": "The first element must be the command name (a string)." }]' }, 422],
+  [404, { error: "SRH: Endpoint not found. SRH might not support this feature yet." }, 422],
+  [200, "<html>Sign in</html>", 503],
+  [400, { error: "ERR Your database has been temporarily rate-limited" }, 503],
+  [400, { error: "ERR max concurrent connections exceeded" }, 503],
+  [400, { error: "dial tcp 127.0.0.1:6379: connect: connection refused" }, 503],
+  [401, { error: "Invalid token" }, 503],
+  [403, "<html>Blocked</html>", 503],
+  [404, "404 page not found", 503],
+  [408, {}, 503],
+  [429, {}, 503],
+  [502, {}, 503],
+])("if /subscribe answers %i with %j, /v1/wake-ups answers %i", async (status, body, expected) => {
+  const [type, text] =
+    typeof body === "string" ? ["text/html", body] : ["application/json", JSON.stringify(body)];
   await using server = await serve((_, response) =>
-    response.writeHead(status, { "content-type": "application/json" }).end("{}"),
+    response.writeHead(status, { "content-type": type }).end(text),
   );
   expect((await send(startService(server.url).app, "POST", "/v1/wake-ups", WAKE_UPS)).status).toBe(expected);
 });

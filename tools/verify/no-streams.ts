@@ -9,7 +9,7 @@ import { NoStreamsError } from "../../packages/sdk/core/store/subscribe.ts";
 export function skipIfNoStreams(makeStore: () => Promise<Store>): void {
   beforeEach(async ({ task, skip }) => {
     if (task.suite?.name === "wake-ups" && (await hasNoStreams(await makeStore())))
-      skip("this server doesn't offer subscriptions, or not to this token, so waiters poll");
+      skip("this server doesn't offer subscriptions, so waiters poll");
   });
 }
 

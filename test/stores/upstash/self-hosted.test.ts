@@ -5,6 +5,7 @@ import { describe, expect, test, vi } from "vitest";
 import { createScript } from "../../../packages/dev/testing/contract/clients.ts";
 import { OutageError } from "../../../packages/sdk/core/errors.ts";
 import { createLocks, type LockEvent, restStore, type Store } from "../../../packages/sdk/core/index.ts";
+import { NoStreamsError } from "../../../packages/sdk/core/store/subscribe.ts";
 import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
 import { serve } from "../../support/serve.ts";
 import { testSrh } from "../../support/srh.ts";
@@ -112,6 +113,16 @@ test("restStore fails with unauthorized after one attempt if the token is wrong"
   const running = store.run(await createScript("return 1"), [], [], { patienceMs: 60_000 });
   await expect(running).rejects.toMatchObject({ code: "unauthorized" });
   expect(scriptsSent()).toBe(1);
+});
+
+test.each([
+  ["https://redis.example", true],
+  ["https://some-name-123.upstash.io", false],
+])("whether a 404 from %s/subscribe means that it has no event streams: %s", async (url, expected) => {
+  const fetch = async () => Response.json({ error: "Not found" }, { status: 404 });
+  const store = restStore({ url, token: "a-token", fetch });
+  const error = await store.subscribe?.("a", () => {}, new AbortController().signal).catch((e) => e);
+  expect([error.code, error instanceof NoStreamsError]).toEqual(["unavailable", expected]);
 });
 
 describe("upstashStore's PING", () => {

@@ -1,4 +1,5 @@
 import { perRequest } from "../request-scope.ts";
+import { UPSTASH } from "./credentials.ts";
 import { postRequest } from "./exchange.ts";
 import type { CommandReply } from "./replies.ts";
 import type { Reply } from "./store.ts";
@@ -34,7 +35,7 @@ export function restListen(fetch: typeof globalThis.fetch, url: string, token: s
         else if (data.startsWith(`subscribe,${channel},`)) ready();
       };
       if (response.ok && response.body) await readEventStream(response.body, onData, signal);
-      return offersNoStreams(response) ? NoStreamsError : undefined;
+      return !UPSTASH.test(url) && (await offersNoStreams(response)) ? NoStreamsError : undefined;
     } finally {
       streams.delete(signal);
     }
@@ -42,12 +43,15 @@ export function restListen(fetch: typeof globalThis.fetch, url: string, token: s
 }
 
 /**
- * Servers without `/subscribe` return 404, reject the request, or run it as a plain command and return JSON. A wrong
- * token or a temporary failure says nothing about what the server offers.
+ * Recognizes the responses of self-hosted servers without `/subscribe`. Any other failure may be temporary, so it says
+ * nothing about what the server offers.
  */
-function offersNoStreams({ status, headers }: Response): boolean {
-  if (status >= 500) return status === 501;
-  return ![401, 408, 429].includes(status) && !headers.get("content-type")?.includes("event-stream");
+async function offersNoStreams(response: Response): Promise<boolean> {
+  // upstashdis runs SUBSCRIBE as a plain command.
+  if (response.ok) return /json/.test(response.headers.get("content-type") ?? "");
+  const { error } = (await response.json().catch(() => ({}))) as { error?: string };
+  // SRH has no such route, and redis-rest-proxy takes the empty body for a command.
+  return !!error && (response.status === 404 || error.includes("must be the command name"));
 }
 
 /**

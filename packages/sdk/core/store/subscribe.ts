@@ -17,7 +17,7 @@ export interface ListenEvents {
 export type Listen = (channel: string, events: ListenEvents, signal: AbortSignal) => Promise<unknown>;
 
 /**
- * The server responded but doesn't offer subscriptions, at least to this token. Unlike an outage, this is permanent. A
+ * The server responded but doesn't offer subscriptions. Unlike an outage, this is permanent. A
  * `Listen` function reports it by resolving with this class.
  */
 export class NoStreamsError extends HoldfastError {

@@ -20,7 +20,7 @@ export const wakeUps: Handler<"wakeUps"> = async (c, { body: { channel } }) => {
   const forward = (message: string) => stream.send("wake-up", message);
   const { closed } = await subscribe(channel, forward, stream.ending).catch((error: unknown) => {
     throw error instanceof NoStreamsError
-      ? unsupported("The database does not support or allow subscriptions.")
+      ? unsupported("The database does not support subscriptions.")
       : error;
   });
   return stream.respond(() => closed);
