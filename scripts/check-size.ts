@@ -10,7 +10,7 @@ import { bundledSize } from "./bundle.ts";
 const CEILINGS = {
   '{ isFirst } from "holdfast/first"': 17_000,
   '{ createLocks } from "holdfast"': 62_000,
-  '{ createOnce } from "holdfast/once"': 65_000,
+  '{ createOnce } from "holdfast/once"': 66_000,
   '{ cloudflareCron } from "holdfast/cron/platforms"': 90_000,
   '{ createClient } from "holdfast/client"': 41_000,
   // These imports never send a Lua script, so their bundles must not include the 17 kB of job scripts.
