@@ -7,12 +7,17 @@ const CHUNK = new Uint8Array(65_536);
 const advance = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 onEveryEngine("concurrent lockedResponse bodies", (f) => {
-  async function start(bytes: number, options: RequestOptions = {}) {
+  async function start(
+    bytes: number,
+    options: RequestOptions & { cancelOnDisconnect?: true } = {},
+    then: "ends" | "goes quiet" = "ends",
+  ) {
     const [{ locks }, name, source] = [f.client(), f.name(), { bytes: 0 }];
     function pull(output: ReadableStreamDefaultController): void {
+      if (source.bytes >= bytes) return;
       output.enqueue(CHUNK);
       source.bytes += CHUNK.length;
-      if (source.bytes >= bytes) output.close();
+      if (source.bytes >= bytes && then === "ends") output.close();
     }
     const body = new ReadableStream({ pull }, { highWaterMark: 0 });
     const response = await lockedResponse(locks, name, options, () => new Response(body));
@@ -70,12 +75,22 @@ onEveryEngine("concurrent lockedResponse bodies", (f) => {
     expect(await countHeld(short)).toBe(0);
   });
 
-  it("finish in turn if they don't all fit", async () => {
-    const all = await startMany(20, 5 * MB);
-    await advance(25_000);
-    expect(await countHeld(all)).toBeLessThanOrEqual(16);
-    await advance(100_000);
+  it("all release their locks if they fit in the budget together", async () => {
+    const all = await startMany(19, 2 * MB);
+    await advance(15_000);
     expect(await countHeld(all)).toBe(0);
+  });
+
+  it("keep counting while their sources are quiet", async () => {
+    const startQuiet = () => start(15 * MB, { cancelOnDisconnect: true }, "goes quiet");
+    const all = [await startQuiet(), await startQuiet()];
+    const late: Started[] = [];
+    for (let i = 0; i < 4; i++) {
+      await advance(50_000);
+      late.push(await startQuiet());
+    }
+    await advance(20_000);
+    expect(bufferedMb([...all, ...late])).toBeLessThan(48);
   });
 
   it("leave room for a medium body beside one that's too large", async () => {

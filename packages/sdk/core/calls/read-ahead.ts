@@ -1,8 +1,9 @@
-import { systemClock } from "../clock.ts";
+import { backgroundTimer, systemClock } from "../clock.ts";
 import type { ChunkQueue } from "./chunk-queue.ts";
 
 // Reading ahead of a body's reader lets the source finish, which releases its lock. All bodies in the process share one
-// memory budget for this, because a Worker has 128 MB for all of its requests.
+// memory budget for this, because a Worker has 128 MB for all of its requests. A body that doesn't fit waits, so it
+// may keep its lock until the hold limit, but no reader loses data.
 
 const MB = 1_048_576;
 /**
@@ -22,7 +23,7 @@ const BUDGET = { large: 40 * MB, short: 46 * MB, shortAndUnclaimed: 52 * MB };
 
 /**
  * Nothing tells us when a body is garbage-collected, or when a Worker's request is stopped midway. So a body stops
- * counting once it has neither grown nor waited for room for this long.
+ * counting this long after its source or its request has ended.
  */
 const FORGET_MS = 30_000;
 
@@ -32,9 +33,9 @@ const buffering = /* @__PURE__ */ new Set<ReadAhead>();
 export class ReadAhead {
   readonly #startedAt = systemClock.now();
   #endedAt = Number.POSITIVE_INFINITY;
-  #countedAt = 0;
+  #aliveAt = 0;
   #memory = 0;
-  #isLarge = false;
+  #heartbeat: unknown;
 
   isUnclaimed(body: ReadableStream): boolean {
     return !body.locked && systemClock.now() - this.#startedAt >= UNCLAIMED_MS;
@@ -44,11 +45,11 @@ export class ReadAhead {
   hasRoom(queue: ChunkQueue, isUnclaimed: boolean): boolean {
     if (queue.bytes < GUARANTEED_BYTES) return true;
     const isShort = queue.bytes < SHORT_BYTES;
-    this.#isLarge = isUnclaimed && !isShort;
-    this.#count(queue.memory);
+    this.#memory = queue.memory;
+    this.#markAlive();
     const hasRoom = isShort
-      ? this.#isBelow(isUnclaimed ? BUDGET.shortAndUnclaimed : BUDGET.short, this.#countedAt)
-      : isUnclaimed && this.#hasRoomAsLarge();
+      ? this.#isBelow(isUnclaimed ? BUDGET.shortAndUnclaimed : BUDGET.short, this.#aliveAt)
+      : isUnclaimed && queue.memory < LARGE_BODY_MEMORY && this.#isBelow(BUDGET.large, this.#startedAt);
     // Reserve room for the next chunk, or concurrent bodies with large chunks would all take the same room.
     if (hasRoom) this.#memory += queue.newestSize;
     return hasRoom;
@@ -61,31 +62,25 @@ export class ReadAhead {
    */
   end(): void {
     this.#endedAt = systemClock.now();
-    this.#isLarge = false;
+    systemClock.clearTimeout(this.#heartbeat);
   }
 
   /** Call this when the queue is empty. */
   clear(): void {
-    buffering.delete(this);
+    if (buffering.delete(this)) systemClock.clearTimeout(this.#heartbeat);
   }
 
-  #count(memory: number): void {
-    this.#memory = memory;
-    this.#countedAt = systemClock.now();
-    // Moving it to the end keeps the set ordered by `countedAt`.
+  #markAlive(): void {
+    this.#aliveAt = systemClock.now();
+    // Moving it to the end keeps the set ordered by `aliveAt`.
     buffering.delete(this);
     for (const oldest of buffering.add(this)) {
-      if (this.#countedAt - oldest.#countedAt < FORGET_MS) break;
-      oldest.clear();
+      if (this.#aliveAt - oldest.#aliveAt < FORGET_MS) break;
+      buffering.delete(oldest);
     }
-  }
-
-  /** The others leave room for the largest body, so they finish in turn. With equal shares, none might finish. */
-  #hasRoomAsLarge(): boolean {
-    let largest = 0;
-    for (const other of buffering) if (other.#isLarge) largest = Math.max(largest, other.#memory);
-    const reserved = largest > this.#memory ? Math.max(LARGE_BODY_MEMORY - largest, 0) : 0;
-    return this.#memory < LARGE_BODY_MEMORY && this.#isBelow(BUDGET.large - reserved, this.#startedAt);
+    // Keep counting even if the source goes quiet.
+    systemClock.clearTimeout(this.#heartbeat);
+    this.#heartbeat = backgroundTimer(systemClock, () => this.#markAlive(), FORGET_MS / 3);
   }
 
   /** Whether the bodies whose sources hadn't ended by `since` use less than `limit`. */

@@ -40,9 +40,9 @@ interface DisconnectOptions {
  * disconnects, the body is still read to completion under the lock, unless you set `cancelOnDisconnect`.
  *
  * About 1 MB is read ahead, so a shorter body releases the lock even if nobody reads it. If nobody has started reading
- * after 10 seconds, up to 33 MB is buffered. Concurrent bodies in a process share a budget of about 50 MB, so they may
- * have to take turns. A body that doesn't fit waits for a reader. If it has none after 10 seconds and `signal` has
- * aborted, it's discarded, so pass the request's `signal` for large bodies.
+ * after 10 seconds, up to 33 MB is buffered. Concurrent bodies in a process share a budget of 40 MB, plus a reserve for
+ * short ones. A body that doesn't fit keeps its lock and waits for a reader. If it has none after 10 seconds and
+ * `signal` has aborted, it's discarded, so pass the request's `signal` for large bodies.
  *
  * If `fetch` decompressed the body, its Content-Encoding and Content-Length are removed, except on Cloudflare Workers.
  * Detecting decompression can delay the response until its first chunk arrives (at most a second for an event stream),
