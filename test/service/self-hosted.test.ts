@@ -140,20 +140,27 @@ const isCommand =
   ([name]: readonly string[]) =>
     name?.toUpperCase() === expected;
 
-test("returns a working API key if storing it collides with another client", async () => {
-  const { app } = startService();
-  srh().collideNext((command) => command.some((part) => part.includes("sha256")));
-  const { status, json } = await complete(app, "POST", "/v1/keys", NEW_KEY);
-  expect(status).toBe(201);
-  const headers = { authorization: `Bearer ${json.key}` };
-  expect((await send(app, "GET", "/v1/locks/a", { headers })).status).toBe(200);
-  expect((await complete(app, "GET", "/v1/keys")).json.keys).toMatchObject([{ id: json.id }]);
-});
+test.each(["EXEC", "DISCARD"] as const)(
+  "returns a working API key if storing it collides with a transaction that ends in %s",
+  async (ending) => {
+    const { app } = startService();
+    srh().collideNext((command) => command.some((part) => part.includes("sha256")), ending);
+    const { status, json } = await complete(app, "POST", "/v1/keys", NEW_KEY);
+    expect(status).toBe(201);
+    const headers = { authorization: `Bearer ${json.key}` };
+    expect((await send(app, "GET", "/v1/locks/a", { headers })).status).toBe(200);
+    expect((await complete(app, "GET", "/v1/keys")).json.keys).toMatchObject([{ id: json.id }]);
+  },
+);
 
-test.each(["HDEL", "SREM"])("revokes an API key if the reply to %s is QUEUED", async (name) => {
+test.each([
+  ["HDEL", "EXEC"],
+  ["HDEL", "DISCARD"],
+  ["SREM", "EXEC"],
+] as const)("revokes an API key if %s lands in a transaction that ends in %s", async (name, ending) => {
   const { app } = startService();
   const { id } = (await complete(app, "POST", "/v1/keys", NEW_KEY)).json;
-  srh().collideNext(isCommand(name));
+  srh().collideNext(isCommand(name), ending);
   expect((await complete(app, "DELETE", `/v1/keys/${id}`)).status).toBe(204);
   expect((await complete(app, "GET", "/v1/keys")).json.keys).toEqual([]);
 });

@@ -27,8 +27,10 @@ export interface Srh extends AsyncDisposable {
   /**
    * Makes the next matching command share a connection with another client. A plain command lands in that client's
    * transaction, so its reply is `QUEUED`. A transaction gets that client's command, so its reply has an extra row.
+   *
+   * @param ending - How the other client ends its transaction. After `DISCARD`, a plain command hasn't run.
    */
-  collideNext(matches: (command: Command) => boolean): void;
+  collideNext(matches: (command: Command) => boolean, ending?: "EXEC" | "DISCARD"): void;
 }
 
 export async function startSrh(): Promise<Srh> {
@@ -38,6 +40,7 @@ export async function startSrh(): Promise<Srh> {
     stack.adopt(new Redis(redisUrl), (connection) => connection.disconnect()),
   );
   let turn = 0;
+  let otherEnding = "EXEC";
   let shouldCollide: ((command: Command) => boolean) | undefined;
 
   /** Writes the commands to the next connection all at once, so only `collideNext` causes a collision. */
@@ -61,7 +64,7 @@ export async function startSrh(): Promise<Srh> {
 
   async function run(command: Command): Promise<Row> {
     if (!collides(command)) return (await send(command))[0] as Row;
-    return (await send(["MULTI"], command, ["EXEC"]))[1] as Row;
+    return (await send(["MULTI"], command, [otherEnding]))[1] as Row;
   }
 
   async function runAll(path: string, commands: Command[]): Promise<Row | Row[]> {
@@ -109,7 +112,8 @@ export async function startSrh(): Promise<Srh> {
     token: TOKEN,
     received: [],
     isRedisDown: false,
-    collideNext(matches) {
+    collideNext(matches, ending = "EXEC") {
+      otherEnding = ending;
       shouldCollide = matches;
     },
     [Symbol.asyncDispose]: () => owned.disposeAsync(),

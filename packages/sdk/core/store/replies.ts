@@ -6,7 +6,7 @@ export type CommandReply = { readonly result: Reply } | { readonly error: string
 
 /**
  * Whether a reply is Redis's `QUEUED`. A proxy that pools connections can put a command into another client's open
- * transaction. The command then runs, but its real reply is lost.
+ * transaction. The command then usually runs, but its real reply is lost.
  */
 export function isQueued(reply: object | undefined): boolean {
   return (reply as { result?: unknown } | undefined)?.result === "QUEUED";

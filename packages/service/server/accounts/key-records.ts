@@ -55,10 +55,7 @@ return 1`;
 
 export async function putKey(service: Service, record: KeyRecord): Promise<void> {
   const keys = [recordsKey(service), indexKey(service, record.tenant)];
-  await awaitReply(service.redis.eval(PUT, keys, [record.id, JSON.stringify(record)])).catch((error) => {
-    // The script ran, so failing now would leave a key whose secret nobody has seen.
-    if (!(error instanceof QueuedReply)) throw error;
-  });
+  await write(() => service.redis.eval(PUT, keys, [record.id, JSON.stringify(record)]));
 }
 
 export async function removeKeys(
@@ -68,12 +65,19 @@ export async function removeKeys(
 ): Promise<void> {
   // Use a pipeline, because a database that's full rejects transactions. That's safe because the first command alone
   // revokes the keys. The rest only clean up.
-  const all = service.redis.pipeline();
-  all
-    .hdel(recordsKey(service), ...ids)
-    .srem(indexKey(service, tenant), ...ids)
-    .hdel(usesKey(service), ...ids);
-  await awaitReply(all.exec());
+  await write(() =>
+    service.redis
+      .pipeline()
+      .hdel(recordsKey(service), ...ids)
+      .srem(indexKey(service, tenant), ...ids)
+      .hdel(usesKey(service), ...ids)
+      .exec(),
+  );
+}
+
+/** Sends an idempotent write, and sends it again if a `QUEUED` reply leaves it unknown whether it ran. */
+async function write(send: () => Promise<unknown>): Promise<void> {
+  await awaitReply(send().catch((error) => (error instanceof QueuedReply ? send() : Promise.reject(error))));
 }
 
 /** All tenants share one hash, because API key requests don't specify a tenant. */

@@ -48,9 +48,9 @@ export class RedisClient extends Redis {
 }
 
 /** Writes for which the service ignores the reply, or only uses it as a hint to renew a key early. */
-const PLAIN_WRITE = /^(set|del|p?expire|hset|hdel|hincrby|srem|zadd|zremrangebyscore|xadd|xtrim|publish)$/i;
+const PLAIN_WRITE = /^(set|del|p?expire|hset|hincrby|srem|zadd|zremrangebyscore|xadd|xtrim|publish)$/i;
 
-/** None of the service's values is `QUEUED`, so that reply means that the command ran but its result was lost. */
+/** None of the service's values is `QUEUED`, so that reply means that the command's result was lost. */
 function checkReplies({ body }: UpstashRequest, response: unknown): void {
   const commands = (Array.isArray(response) ? body : [body]) as readonly Command[];
   for (const [i, reply] of [response as CommandReply].flat().entries()) {

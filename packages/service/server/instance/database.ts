@@ -76,7 +76,7 @@ export class DatabaseUnavailable extends Problem {
   }
 }
 
-/** The command ran inside another client's transaction, so its result is unknown. */
+/** The command landed in another client's transaction, so it ran unless that transaction was aborted. */
 export class QueuedReply extends DatabaseUnavailable {
   constructor() {
     super("the reply was QUEUED");
