@@ -129,6 +129,22 @@ describe("upstashStore's PING", () => {
   const pingsSent = () => srh().received.filter(([name]) => name === "PING").length;
   const makeStore = ({ url, token }: Address) => upstashStore(new Redis({ url, token }), FAST);
 
+  test("is sent once for a permanent error, and again once that message hasn't been seen for a while", async () => {
+    const pings: number[] = [];
+    let status = 403;
+    await using proxy = await serve(async (request, response) => {
+      if ((await text(request)) === '["PING"]') pings.push(status);
+      response.writeHead(status).end('{"message":"No"}');
+    });
+    const [store, script] = [makeStore({ url: proxy.url, token: "a-token" }), await createScript("return 1")];
+    await expect(store.run(script, [], [])).rejects.toThrow();
+    status = 503;
+    const now = performance.now.bind(performance);
+    using _later = vi.spyOn(performance, "now").mockImplementation(() => now() + 11_000);
+    await expect(store.run(script, [], [])).rejects.toThrow("HTTP 503");
+    expect(pings).toEqual([403, 503]);
+  });
+
   test("is sent at most once per call in an outage, and not by later calls", async () => {
     const store = makeStore(srh());
     const script = await createScript("return 1");

@@ -1,5 +1,9 @@
+import { systemClock } from "../../core/clock.ts";
 import { fetchText, postRequest } from "../../core/store/exchange.ts";
 import { isProxyError } from "../../core/store/server-error.ts";
+
+/** A proxy may use one message for different statuses, so a status only applies while its message keeps coming. */
+const FORGET_MS = 10_000;
 
 /** A REST server that can be reached without the `@upstash/redis` client. */
 export interface Endpoint {
@@ -19,17 +23,18 @@ export type FindStatus = (line: string, signal: AbortSignal) => Promise<number |
 export function createStatusFinder({ fetch, url, token }: Endpoint): FindStatus {
   const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
   // Not a promise, because a Worker's requests can't await each other's I/O.
-  let last: { readonly line: string; readonly status: number } | undefined;
+  let last: { readonly line: string; readonly status: number; seenAt: number } | undefined;
   return async (line, signal) => {
+    if (last && systemClock.now() - last.seenAt > FORGET_MS) last = undefined;
     if (line !== last?.line && isProxyError(line)) {
       const response = await fetchText(fetch, url, postRequest(headers, '["PING"]', signal)).catch(() => {});
-      if (response && "status" in response) {
-        const { status, text } = response;
-        // The PING bypasses the client's middleware, so a different message may have a different cause.
-        if ((status === 429 || status >= 500) && messageIn(text) === line) last = { line, status };
-      }
+      // The PING bypasses the client's middleware, so a different message may have a different cause.
+      if (response && "status" in response && messageIn(response.text) === line)
+        last = { line, status: response.status, seenAt: 0 };
     }
-    return line === last?.line ? last.status : undefined;
+    if (line !== last?.line) return undefined;
+    last.seenAt = systemClock.now();
+    return last.status === 429 || last.status >= 500 ? last.status : undefined;
   };
 }
 
