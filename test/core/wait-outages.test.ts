@@ -1,6 +1,8 @@
 /** How a wait ends if the database fails after the lock was found busy. */
 
 import { describe, expect, it } from "vitest";
+import { Redlock } from "../../packages/sdk/compat/redlock/index.ts";
+import { Lock } from "../../packages/sdk/compat/upstash-lock/index.ts";
 import { type Locks, lockedIfPossible } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { ALWAYS, sleep } from "./fail-open/support.ts";
@@ -21,6 +23,9 @@ const WAITS: Record<string, Wait> = {
   lockedIfPossible: (locks, name) => lockedIfPossible(locks, name, neverRun),
   "lockedIfPossible over a wrapper that drops its options": (locks, name) =>
     lockedIfPossible({ request: () => locks.request(name, neverRun) }, name, neverRun),
+  "Lock from @upstash/lock": (redis, id) =>
+    new Lock({ id, redis, retry: { attempts: 50, delay: 200 } }).acquire(),
+  Redlock: (locks, name) => new Redlock([locks], { retryCount: 50 }).acquire([name], 30_000),
 };
 
 const codeOf = (wait: Promise<unknown>): Promise<unknown> => wait.catch((error) => error.code ?? error);
@@ -116,6 +121,22 @@ onEveryEngine("the end of a wait", (fixture) => {
     network.fail({ action: "hang", ...ALWAYS });
     expect(await code).toBe("timeout");
     network.clear();
+  });
+
+  it("is a timeout if responses suddenly take 1,200 ms, whenever that starts", async () => {
+    const { name } = await heldName(fixture);
+    const codes = Array.from({ length: 16 }, (_, i) => {
+      const { locks, network } = polling(fixture);
+      const slowAt = performance.now() + 6000 + 200 * i;
+      network.fail({
+        action: "delay-reply",
+        delayMs: 1200,
+        ...ALWAYS,
+        when: () => performance.now() >= slowAt,
+      });
+      return codeOf(locks.acquire(name));
+    });
+    expect(new Set(await Promise.all(codes))).toEqual(new Set(["timeout"]));
   });
 
   it.each([400, 900, 1500])("is a timeout if every response takes %i ms", async (delayMs) => {

@@ -3,6 +3,7 @@ import { systemClock } from "../core/clock.ts";
 import { hasCode } from "../core/errors.ts";
 import type { Mutexes } from "../core/kinds/mutexes.ts";
 import type { Lease } from "../core/lease/lease.ts";
+import { WaitOutageError } from "../core/queue/outage-detector.ts";
 import { wrongClient } from "../core/store/adapters.ts";
 import { restStore } from "../core/store/rest-store.ts";
 import type { Store } from "../core/store/store.ts";
@@ -81,8 +82,9 @@ export async function tryThenWait(
     return await acquire(waitMs);
   } catch (error) {
     // If `waitMs` runs out during a request, the error can be `unavailable` even though the store is up. So once the
-    // wait is over, throw the first try's error instead, which says that the lock is busy.
+    // wait is over, throw the first try's error instead, which says that the lock is busy, unless the store was
+    // found to be down.
     const cutShort = hasCode(error, "unavailable") && systemClock.now() - started >= waitMs;
-    throw cutShort ? busy : error;
+    throw cutShort && !(error instanceof WaitOutageError) ? busy : error;
   }
 }

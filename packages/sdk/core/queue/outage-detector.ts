@@ -1,11 +1,17 @@
 import { HoldfastError } from "../errors.ts";
-import { LAST_TRY_MS } from "../store/schedule.ts";
 import type { WaitContext } from "./context.ts";
 
 type Context = Pick<WaitContext, "clock" | "health">;
 
+/** How much later than usual a response can be, so that a store that suddenly slows down doesn't count as down. */
+const GRACE_MS = 1500;
 /** How long a call relies on another call's finding that the store is down. */
 const SHARED_MS = 1000;
+
+/** A wait ended during an outage. It isn't an `OutageError`, which would let a caller fail open on a busy lock. */
+export class WaitOutageError extends HoldfastError {
+  static override readonly kind: string = "WaitOutageError";
+}
 
 /**
  * Decides whether a wait that ran out of time should report an outage instead of a timeout.
@@ -43,25 +49,22 @@ export class OutageDetector {
     this.cause = this.#context.health.downAt = undefined;
   }
 
-  /**
-   * Returns `undefined` unless the store is down. The error isn't an `OutageError`, which would let a caller fail open
-   * even though the lock was busy.
-   */
+  /** Returns `undefined` unless the store is down. */
   error(): HoldfastError | undefined {
     const { clock, health } = this.#context;
     const now = clock.now();
     // A recent reply outweighs other calls' failures, which may come from another shard.
-    const isSilent = now - this.#repliedAt > LAST_TRY_MS + this.#dueMs;
+    const isSilent = now - this.#repliedAt > GRACE_MS + this.#dueMs;
     const isDownForOthers = health.downAt !== undefined && now - health.downAt < SHARED_MS;
     if (!this.#shareIfDown(now) && !(isSilent && isDownForOthers)) return undefined;
     const message = "the lock store was unavailable when the wait ended; retry later.";
-    return new HoldfastError("unavailable", message, { cause: this.cause });
+    return new WaitOutageError("unavailable", message, { cause: this.cause });
   }
 
   #shareIfDown(now: number): boolean {
     const [first = now, second = now] = this.#unanswered;
     const latest = this.#unanswered.at(-1) ?? now;
-    const isDown = latest - first > LAST_TRY_MS + this.#dueMs && now - second > this.#dueMs;
+    const isDown = latest - first > GRACE_MS + this.#dueMs && now - second > this.#dueMs;
     if (isDown) this.#context.health.downAt = now;
     return isDown;
   }
