@@ -16,7 +16,8 @@ import { type Row, TABLE } from "./table.ts";
 
 const URLS = ["ACCOUNTS_URL", "API_URL", "PAYMENTS_URL", "POLL_URL", "REPORTS_URL", "SHOP_URL"];
 const SECRETS = ["CRON_SECRET", "LOCK_OPERATOR_KEY", "LOCK_TOKEN_SECRET", "WEBHOOK_SECRET"];
-const OUTAGES = {
+const DATABASE_FAULTS = {
+  "50 ms away": { action: "delay-request", delayMs: 50 },
   down: { action: "drop-request" },
   "out of quota": { action: "status", status: 400, error: "ERR max requests limit exceeded" },
 } as const;
@@ -119,7 +120,8 @@ async function beginDay({ gateway }: Fixture, row: Row, run: Run): Promise<Scena
     keys: (pattern) => gateway.command("KEYS", pattern),
     setDatabase(state) {
       gateway.faults.clear();
-      if (state !== "up") gateway.faults.inject({ ...OUTAGES[state], times: Number.POSITIVE_INFINITY });
+      if (state !== "up")
+        gateway.faults.inject({ ...DATABASE_FAULTS[state], times: Number.POSITIVE_INFINITY });
     },
   };
 }

@@ -5,7 +5,7 @@ import { BREAKDOWN, type Provider, sleep } from "./provider.ts";
 import { sourcesAt } from "./sources.ts";
 import type { Row } from "./table.ts";
 
-export type DatabaseState = "up" | "down" | "out of quota";
+export type DatabaseState = "up" | "50 ms away" | "down" | "out of quota";
 
 /** A running recipe that starts with an empty database. */
 export interface Scenario {
@@ -72,6 +72,17 @@ const spoiledReply =
     expect([await call(), provider.done]).toEqual([true, 1]);
   };
 
+async function callConcurrently({ row, provider, call }: Scenario, callers: number): Promise<void> {
+  const doneAtSuccess: number[] = [];
+  await Promise.all(
+    Array.from({ length: callers }, async () => (await call()) && doneAtSuccess.push(provider.done)),
+  );
+  expect(doneAtSuccess).not.toEqual([]);
+  expect(provider.done).toBe(row.runs === "once" || row.skipsDuplicates ? 1 : doneAtSuccess.length);
+  if (!row.skipsDuplicates) expect(doneAtSuccess, "a success before the work is done").not.toContain(0);
+  if (row.permits) expect(provider.mostAtOnce, "peak concurrency").toBeLessThanOrEqual(row.permits);
+}
+
 /** Fault scenarios. After each, the runner checks for overlapping or duplicate work and leaked locks. */
 export const FAULTS = {
   "the work throws": failingWork("throw"),
@@ -94,12 +105,15 @@ export const FAULTS = {
     expect(provider.done).toBeGreaterThan(0);
   },
 
-  async "three come at once"({ row, provider, call }) {
-    const doneAtSuccess: number[] = [];
-    await Promise.all([1, 2, 3].map(async () => (await call()) && doneAtSuccess.push(provider.done)));
-    expect(doneAtSuccess).not.toEqual([]);
-    expect(provider.done).toBe(row.runs === "once" || row.skipsDuplicates ? 1 : doneAtSuccess.length);
-    if (!row.skipsDuplicates) expect(doneAtSuccess, "a success before the work is done").not.toContain(0);
+  "three come at once": (scenario) => callConcurrently(scenario, 3),
+
+  async "100 callers arrive at once"(scenario) {
+    scenario.setDatabase("50 ms away");
+    scenario.provider.workMs = 200;
+    await callConcurrently(scenario, 100);
+    // Many recipes turn away part of a burst, but those callers must be able to retry.
+    await sleep(2000);
+    expect(await scenario.call(), "the retry after the burst").toBe(true);
   },
 
   async "callers outnumber the permits"({ row: { permits = 0 }, provider, call }) {
@@ -182,6 +196,7 @@ export const FAULTS = {
 export function applies(fault: string, row: Row, address: string): boolean {
   const contains = (text: string) => sourcesAt(address).some(({ code }) => code.includes(text));
   const conditions: Record<string, boolean> = {
+    "100 callers arrive at once": row.call !== undefined,
     "callers outnumber the permits": row.permits !== undefined,
     "two events arrive for one customer": row.serializesEvents === true,
     "another id": row.runs === "once",
