@@ -5,6 +5,7 @@ export const NOT_RECIPES: Readonly<Record<string, readonly string[]>> = {
     "start-race-condition",
     "start-locks-request",
     "cron-status",
+    "cron-never-fired",
     "fenced-writes-paused",
     "on-call-inspect-key",
     "on-call-on-event",
