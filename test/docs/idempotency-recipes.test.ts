@@ -1,0 +1,72 @@
+import { once } from "node:events";
+import { createServer, request, type Server } from "node:http";
+import { duplexPair } from "node:stream";
+import { text } from "node:stream/consumers";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { sourcesAt } from "./fault-injection/sources.ts";
+import { modulesOf } from "./page-modules.ts";
+
+// Runs the idempotency guide's routes verbatim under virtual time.
+
+const { path, write } = modulesOf(["docs/guides/idempotency.md"]);
+
+/** Sends an order and returns the response's status. */
+type Post = (headers: Record<string, string>, body: string | undefined) => Promise<number>;
+
+/** Uses an in-memory connection, because virtual time doesn't wait for sockets. */
+const postTo =
+  (server: Server): Post =>
+  async (headers, body) => {
+    const [near, far] = duplexPair();
+    near.once("close", () => far.destroy());
+    server.emit("connection", far);
+    const sent = request({ method: "POST", path: "/orders", headers, createConnection: () => near });
+    const [response] = await once(sent.end(body), "response");
+    await text(response);
+    return response.statusCode;
+  };
+
+const ROUTES: Record<string, () => Promise<Post>> = {
+  async "Next.js"() {
+    const { POST } = await import(write("orders-next.ts", sourcesAt("idempotency-ordering")[0]?.code ?? ""));
+    return async (headers, body) =>
+      (await POST(new Request("https://shop.test/orders", { method: "POST", headers, body: body ?? null })))
+        .status;
+  },
+  Express: async () => postTo(createServer((await import(path("orders-express.ts"))).app)),
+  async Fastify() {
+    const { app } = await import(path("orders-fastify.ts"));
+    // Fastify starts up between timers. Without small steps, virtual time would jump to its plugin timeout.
+    const smallSteps = setInterval(() => {}, 100);
+    await app.ready();
+    clearInterval(smallSteps);
+    return postTo(app.server);
+  },
+};
+
+onEveryEngine("the idempotency guide", (f) => {
+  beforeEach(() => {
+    vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
+    vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
+    vi.spyOn(console, "log").mockImplementation(() => {});
+  });
+  afterEach(() => {
+    vi.unstubAllEnvs();
+    vi.restoreAllMocks();
+  });
+
+  describe.each(Object.entries(ROUTES))("%s", (_, load) => {
+    it.each([undefined, "null", "{}", "{"])(
+      "returns 400 and then accepts the corrected request if the body is %s",
+      async (body) => {
+        const post = await load();
+        const headers = { authorization: "Bearer ann", "idempotency-key": crypto.randomUUID() };
+        const json = { ...headers, "content-type": "application/json" };
+        expect([await post(body ? json : headers, body), await post(json, '{"item":"book"}')]).toEqual([
+          400, 201,
+        ]);
+      },
+    );
+  });
+});
