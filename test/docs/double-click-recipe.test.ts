@@ -11,9 +11,9 @@ const { write } = modulesOf([]);
 const codeOf = (id: string) => sourcesAt(id)[0]?.code ?? "";
 
 /** Runs the guide's script on a mock page. */
-function openPage() {
+function openPage(respond?: () => Response | Promise<Response>) {
   const state = { orders: 0, item: "book", losesResponses: false };
-  const POST = idempotent(async (_: Request) => Response.json({ order: ++state.orders }), {
+  const POST = idempotent(async (_: Request) => respond?.() ?? Response.json({ order: ++state.orders }), {
     store: memoryStore(),
     scope: () => "guests",
   });
@@ -29,7 +29,9 @@ function openPage() {
       }
     },
     async fetch(path: string, init: RequestInit) {
-      const response = await POST(new Request(`https://shop.test${path}`, init));
+      const response = await POST(new Request(`https://shop.test${path}`, init)).catch(
+        () => new Response(null, { status: 500 }),
+      );
       if (state.losesResponses) throw new TypeError("fetch failed");
       return response;
     },
@@ -57,6 +59,33 @@ it("uses a new key for an edited order", async () => {
   await fire("input");
   await fire("submit");
   expect(output.textContent).toBe("Thank you for order 2.");
+});
+
+it.each([
+  ["returns a 400", () => new Response(null, { status: 400 })],
+  ["returns a 500", () => new Response(null, { status: 500 })],
+  ["throws", () => expect.unreachable()],
+])("doesn't suggest a retry if the handler %s, because a retry can't succeed", async (_, failure) => {
+  const { form, output, fire } = openPage(failure);
+  for (const _click of [1, 2]) {
+    await fire("submit");
+    expect([output.textContent, form.hidden]).toEqual([expect.stringContaining("couldn't confirm"), false]);
+  }
+});
+
+it("suggests a retry after a network error, or while the first click is in progress", async () => {
+  const { state, output, fire } = openPage();
+  state.losesResponses = true;
+  await fire("submit");
+  expect(output.textContent).toContain("try again");
+
+  const finished = Promise.withResolvers<Response>();
+  const slow = openPage(() => finished.promise);
+  const clicks = [slow.fire("submit"), slow.fire("submit")];
+  await Promise.race(clicks);
+  expect(slow.output.textContent).toContain("try again");
+  finished.resolve(Response.json({ order: 1 }));
+  await Promise.all(clicks);
 });
 
 onEveryEngine("the Server Action", (f) => {
