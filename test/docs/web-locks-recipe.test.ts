@@ -1,0 +1,23 @@
+import { expect, it, onTestFinished, vi } from "vitest";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { sourcesAt } from "./fault-injection/sources.ts";
+import { modulesOf } from "./page-modules.ts";
+
+const { write } = modulesOf([]);
+
+onEveryEngine("the Web Locks sample", (f) => {
+  it("runs right after the README's sample, whose lock is a different kind", async () => {
+    vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
+    vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
+    vi.stubGlobal("navigator", {});
+    const log = vi.spyOn(console, "log").mockImplementation(() => {});
+    onTestFinished(() => {
+      vi.unstubAllEnvs();
+      vi.unstubAllGlobals();
+      log.mockRestore();
+    });
+    for (const id of ["readme-locks-request", "web-locks"])
+      await import(write(`${id}.ts`, sourcesAt(id)[0]?.code ?? ""));
+    expect(log).toHaveBeenCalledTimes(2);
+  });
+});
