@@ -186,7 +186,8 @@ export const chat: Call = async ({ answer }, caller) => {
     },
   });
   const thread = { id: "7", load: async () => [], save: async () => {} };
-  const response = await answer(thread, { role: "user", parts: [{ type: "text", text: "Hello" }] }, model);
+  const message = { id: caller.id, role: "user", parts: [{ type: "text", text: "Hello" }] };
+  const response = await answer(thread, message, model);
   const { signal } = caller.request();
   const events = await text(response.body.pipeThrough(new TransformStream(), { signal }));
   return { status: events.includes('"type":"error"') ? 500 : response.status };

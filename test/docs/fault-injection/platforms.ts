@@ -29,7 +29,8 @@ export function surroundings(register: (handler: Pasted) => void, shutdown: Shut
   class TcpClient {
     on = ignore;
     connect = ignore;
-    close = ignore;
+    destroy = ignore;
+    disconnect = ignore;
     quit = ignore;
   }
   class Croner {

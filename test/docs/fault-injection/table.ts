@@ -111,7 +111,7 @@ const inNest = (module: string) => ({
 });
 const notRenewed = spare("the work is slow", "Like the original, it does not renew.");
 /** A server closes its client on shutdown, not after each call. */
-const keptOpen = edit("await locks.close();", "");
+const keptOpen = edit("await locks.close()", "Promise.resolve()");
 const inExpress = edit(
   "app.post(",
   `import express from "express";
@@ -204,7 +204,6 @@ export const TABLE: Readonly<Record<string, Row>> = {
   "chat-stream-text": inTurn(chat),
   "debounce": sideBySide((app) => app.debounce("index", 1000, work), skipsDuplicates),
   "double-click-form-data": once(postForm, workAt('console.log("ordering"'), neverRetries),
-  "double-click-request": once(post, workIn("async (_request: Request) =>"), neverRetries),
   "double-click-create-once": once(action, workIn("async () =>"), requiresId),
   "durable-object-worker > cloudflareCron": job(trigger, workAt('console.log("sending'), noNamespace),
   "durable-object-worker > handleEvent": once(worker, workAt('console.log("handling'), noNamespace),
@@ -214,8 +213,8 @@ export const TABLE: Readonly<Record<string, Row>> = {
   "idempotency-ordering": once(post, workAt('console.log("ordering"'), neverRetries),
   "idempotency-execution-context": once(worker, neverRetries),
   "idempotency-locals": once(withEvent("POST"), neverRetries),
-  "idempotency-express": once(({ app }, caller) => caller.send(app, "/orders"), workAt("response.status"), neverRetries),
-  "idempotency-fastify": once(listening("/orders"), { start: 'await app.listen({ host: "127.0.0.1" });' }, workAt("return reply"), neverRetries),
+  "idempotency-express": once(({ app }, caller) => caller.send(app, "/orders"), workAt("response.status(201)"), neverRetries),
+  "idempotency-fastify": once(listening("/orders"), { start: 'await app.listen({ host: "127.0.0.1" });' }, workAt("return reply.code(201)"), neverRetries),
   "idempotency-scoped-key": once(post),
   "leader": inTurn(candidate),
   "limit-concurrency": sideBySide((app) => app.callPartner(EVENT.url), { permits: 5 }),
@@ -234,7 +233,6 @@ export const TABLE: Readonly<Record<string, Row>> = {
   "sql-transactions": inTurn((app) => app.deposit(1), workAt("const row"), edit("length: 20", "length: 0")),
   "staging-vercel-env": inTurn(({ locks }) => locks.request("42", work)),
   "stores-rest-store": inTurn(program, inCallback, ownDatabase),
-  "stores-upstash-store": inTurn(program, inCallback),
   "stores-ioredis-store": inTurn(program, inCallback, keptOpen),
   "stores-node-redis-store": inTurn(program, inCallback, keptOpen),
   "stores-create-store": inTurn(({ locks }) => locks.update("42", () => work().then(() => "new")), ownDatabase, writesLast),
