@@ -111,7 +111,7 @@ async function requestUnlessDown<T>(
 
   /** Calls `locks.request` with a time limit that applies until the lock is granted or found busy. */
   async function tryWithin(limitMs: number, options: RequestOptions, more?: RetryWindow): Promise<Tried<T>> {
-    const sentAt = instant(systemClock);
+    let sentAt = instant(systemClock);
     let hasResponded = false;
     let wasRetried = false;
     const retryWindow: RetryWindow = {
@@ -119,6 +119,8 @@ async function requestUnlessDown<T>(
       attemptMs: limitMs,
       // If this were set, the store would split `limitMs` among retries, leaving each too short for a slow response.
       patienceMs: undefined,
+      // Otherwise, a wait for the event stream would look like a blocked thread.
+      onStart: () => (sentAt = instant(systemClock)),
       onRetry: () => (wasRetried = true),
       onBusy: () => (hasResponded = true),
       ...more,
