@@ -28,7 +28,7 @@ export { networkFailure } from "./core/store/fetch-failure.ts";
 export { safeErrorMessage, withExplanation } from "./core/store/redact.ts";
 export { isQueued } from "./core/store/replies.ts";
 export { REFUSES_KEY_LOCKING } from "./core/store/script-runner.ts";
-export { findRefusalReason } from "./core/store/server-error.ts";
+export { findRefusalReason, isStoppedError } from "./core/store/server-error.ts";
 export { NoStreamsError } from "./core/store/subscribe.ts";
 export { withTimeLimit } from "./core/store/time-limit.ts";
 export {

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from "vitest";
 import { createClient } from "../../packages/sdk/client/index.ts";
 import { Problem } from "../../packages/service/server/problem.ts";
-import { ALWAYS, captureWarnings, outcomeOf, QUOTA } from "../core/fail-open/support.ts";
+import { ALWAYS, captureWarnings, outcomeOf, QUOTA, STOPPED } from "../core/fail-open/support.ts";
 import { serve } from "../support/serve.ts";
 import { untilWithinOneHour } from "../support/stalls.ts";
 import { KEY, startService } from "./service.ts";
@@ -53,6 +53,18 @@ it.each([
   service.gateway.faults.inject({ ...fault, ...ALWAYS });
   expect(await outcomeOf(service.client().client, "name")).toBe("unlocked");
 });
+
+it.each(STOPPED.flatMap((error) => [200, 400, 403, 429].map((status) => [status, error] as const)))(
+  "lockedIfPossible runs without a lease if the service's database returns %i with %s",
+  async (status, error) => {
+    const service = await start();
+    // With an API key, the database error occurs earlier, during key lookup.
+    const clients = [service.client().client, await service.clientWithKey({})];
+    service.gateway.faults.inject({ action: "status", status, error, ...ALWAYS });
+    const outcomes = clients.map((client) => outcomeOf(client, "name", { answerWithinMs: 1000 }));
+    expect(await Promise.all(outcomes)).toEqual(["unlocked", "unlocked"]);
+  },
+);
 
 it.each([
   ["unavailable", "unlocked"],

@@ -50,6 +50,7 @@ describe("errors are classified", () => {
     ["ERR Unknown Redis command called from script", "not-supported"],
     ["ERR Command is not available: 'CLIENT'. See the documentation", "not-supported"],
     ["ERR max requests limit exceeded. Limit: 500000, Usage: 500000.", "unknown"],
+    ["HTTP 403: Your database has been temporarily rate-limited", "unknown"],
     ["ERR Error running script: execution timed out", "unknown"],
   ])("%s", (error, status) => {
     expect(classifyRefusal(error)).toBe(status);

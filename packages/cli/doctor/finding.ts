@@ -1,5 +1,5 @@
 import type { Store } from "@holdfast/sdk";
-import { findRefusalReason } from "@holdfast/sdk/internal";
+import { findRefusalReason, isStoppedError } from "@holdfast/sdk/internal";
 import type { Database } from "./database.ts";
 
 /**
@@ -40,7 +40,8 @@ export function problem(severity: Severity, found: string, cure: string, data?: 
  * Upstash may use the same one for an invalid token.
  */
 function isUsedUp(error: string): boolean {
-  return findRefusalReason(error.replace(/^HTTP \d+: /, "")) === "quota";
+  const line = error.replace(/^HTTP \d+: /, "");
+  return findRefusalReason(line) === "quota" || isStoppedError(line);
 }
 
 /** Matches several wordings, because they vary between servers, including inside scripts. */

@@ -7,6 +7,10 @@ import {
 
 export const ALWAYS = { times: Number.POSITIVE_INFINITY };
 export const QUOTA = "ERR max requests limit exceeded. Limit: 500000, Usage: 500000";
+const RATE_LIMITED =
+  "Your database has been temporarily rate-limited, please contact support for further details.";
+/** Both forms of the error from a database that Upstash has stopped. */
+export const STOPPED = [RATE_LIMITED, `ERR ${RATE_LIMITED}`] as const;
 export const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 export function captureWarnings(): void {

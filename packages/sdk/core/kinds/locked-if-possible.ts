@@ -46,7 +46,7 @@ const MAX_RESTARTS = 3;
  * lease after the call has found the lock busy.
  *
  * @throws The error from `fn`, the signal's reason, and any error from `request` that isn't an outage: for example,
- * LockTimeoutError for a busy lock, `unauthorized` for an invalid token, or `unavailable` for a rate limit.
+ * LockTimeoutError for a busy lock, `unauthorized` for an invalid token, or `unavailable` for an ordinary HTTP 429.
  * @example
  * ```ts
  * const response = await lockedIfPossible(locks, "render:home", (lease) => fetch(url, { signal: lease?.signal ?? null }));

@@ -18,7 +18,7 @@ import { noDatabaseError, notConfigured } from "./not-configured.ts";
 import { withExplanation, withoutToken } from "./redact.ts";
 import type { SendOutcome } from "./replies.ts";
 import { joinUrl, restListen, restReplies } from "./rest-protocol.ts";
-import { isQuotaError, safeServerMessage } from "./server-error.ts";
+import { isQuotaError, isStoppedError, safeServerMessage } from "./server-error.ts";
 import type { Store } from "./store.ts";
 import { traitsOf } from "./traits.ts";
 import { findDatabase, readNamespace, UPSTASH_VARIABLES } from "./variables.ts";
@@ -154,8 +154,6 @@ function storeAt(
 
 /** Upstash returns these errors when it parses a URL path as the start of the command. */
 const PATH_AS_COMMAND = /^ERR (unknown command (?!.?eval)|wrong number of arguments|failed to parse)/i;
-/** Upstash does not document the status of this error. */
-const RATE_LIMITED = /^(ERR )?Your database has been temporarily rate-limited/;
 
 function decode(
   { status, headers, text }: Answer,
@@ -169,24 +167,25 @@ function decode(
   const [first] = replies ?? [];
   const line = first && "error" in first ? first.error : "";
   if (replies && line && isQuotaError(line)) return replies;
+  const isStopped = isStoppedError(line);
   // Quote the body only if it's a REST protocol error. Any other body could be a proxy page that echoes the request.
-  const isQuoted = line !== "" && status < 500;
+  const isQuoted = isStopped || (line !== "" && status < 500);
   const blocked = replies ? "" : cloudflareError(text);
   const describe = () =>
     withExplanation(
       `HTTP ${status}${isQuoted ? ` (${safeServerMessage(line, [token, ...commands.flat()])})` : ""}`,
       blocked,
     );
-  if (status === 413) return [{ error: `ERR max request size exceeded: ${describe()}` }];
-  if (status === 429 || status >= 500 || RATE_LIMITED.test(line))
+  if (status === 429 || status >= 500 || isStopped)
     return [
       {
         retry: "status",
         text: describe(),
-        isOutage: isOutageStatus(status),
+        isOutage: isStopped || isOutageStatus(status),
         afterMs: retryAfterMs(headers.get("retry-after"), clock),
       },
     ];
+  if (status === 413) return [{ error: `ERR max request size exceeded: ${describe()}` }];
   if (status === 401 || status === 403)
     throw new HoldfastError("unauthorized", `the store returned ${describe()}: check the REST token.`);
 

@@ -28,6 +28,9 @@ interface Rule {
   readonly retry?: "busy" | "status";
 }
 
+/** Despite the wording, Upstash sends this when it has stopped the database, and then rejects every command. */
+const STOPPED = /^Your database has been temporarily rate-limited/;
+
 /**
  * The first matching rule wins. Redis checks its role, memory, disk, and replicas before a script's first write, so
  * those errors mean nothing was written.
@@ -44,6 +47,12 @@ const RULES: readonly Rule[] = [
     beginning: /^dial tcp(?= \S+:\d)/,
     code: "unavailable",
     advice: "the REST server can't reach Redis",
+    retry: "busy",
+  },
+  {
+    beginning: STOPPED,
+    code: "unavailable",
+    advice: "Upstash has stopped the database; check its plan and budget",
     retry: "busy",
   },
   {
@@ -163,6 +172,11 @@ export function isQuotaError(line: string): boolean {
   return findRefusalReason(line) === "quota";
 }
 
+/** Upstash doesn't document the HTTP status of this error, and may omit its `ERR` code. */
+export function isStoppedError(line: string): boolean {
+  return classify(line)?.beginning === STOPPED;
+}
+
 export function refusesAllCommands(line: string): boolean {
   const rule = classify(line);
   return rule?.reason === "quota" || rule?.retry === "busy" || rule?.code === "unauthorized";
@@ -237,7 +251,7 @@ export function serverError(script: string, line: string, sent?: readonly string
   const message = advice
     ? `${failed} (${match}): ${advice}.${words}`
     : `${failed} (NOPERM): ${missingPermission(line)}.`;
-  if (/LOADING|DOWN|dial/.test(match)) return new OutageError(code, message);
+  if (/LOADING|DOWN|dial|rate-limited/.test(match)) return new OutageError(code, message);
   if (match === "CROSSSLOT") return new CrossSlotError(code, message);
   // The script may have written data. That includes `too-large`, because Upstash uses the same error for an oversized
   // request and an oversized reply, and it rejects a reply only after the script has run.

@@ -1,5 +1,5 @@
 import { systemClock } from "@holdfast/sdk";
-import { findRefusalReason, raceTimeout, withExplanation } from "@holdfast/sdk/internal";
+import { findRefusalReason, isStoppedError, raceTimeout, withExplanation } from "@holdfast/sdk/internal";
 import { OPTION_NAMES } from "../options/options.ts";
 import { misconfigured, Problem } from "../problem.ts";
 
@@ -57,6 +57,9 @@ export function databaseProblem(error: unknown): Problem {
   if (error instanceof Problem) return error;
   const { name, message } = error instanceof Error ? error : new Error("not an Error");
   if (name !== "UpstashError") return new DatabaseUnavailable();
+  // The client adds this prefix to an error in a pipeline.
+  if (isStoppedError(message.replace(/^Command \d+ \[.*?\] failed: /, "")))
+    return new DatabaseUnavailable("Upstash has temporarily rate-limited it");
   if (/^(?:WRONGPASS|NOAUTH|Unauthorized)/i.test(message))
     return misconfigured(`the database rejected ${OPTION_NAMES.token}.`);
   // Keep only the plain words at the start of the message, such as "ERR max requests limit exceeded". Drop any values

@@ -1,5 +1,6 @@
 import { connectionFailed } from "../../../core/store/fetch-failure.ts";
 import { HoldfastError, type Reply, type SendOutcome, type Transport } from "../../../core/store/index.ts";
+import { isStoppedError } from "../../../core/store/server-error.ts";
 import type { Connection, Send } from "./connection.ts";
 
 /**
@@ -56,7 +57,7 @@ function decodeError(
   if (/^(MOVED|ASK) /.test(message)) throw new HoldfastError("refused", OF_A_CLUSTER);
   // The server's reply to a long command sent before authentication.
   if (message.includes("unauthenticated")) return { error: "NOAUTH" };
-  if (CODED.test(message)) return { error: message };
+  if (CODED.test(message) || isStoppedError(message)) return { error: message };
   if (message === "Command timed out") return { retry: "timeout", text: "the client's command timed out" };
   return { retry: "network", text: connectionFailed(String(code), thrown as Error, commands.flat()) };
 }
