@@ -10,6 +10,13 @@ redis.on("error", console.error);
 const locks = createLocks({ store: ioredisStore(redis), namespace: HOLDFAST_NAMESPACE || "holdfast" });
 const app = express();
 
+// A closed server still takes requests on its open keep-alive connections.
+let stopping = false;
+app.use((_request, response, next) => {
+  if (!stopping) return next();
+  response.status(503).set("connection", "close").json({ status: "shutting down" });
+});
+
 // A payment keeps running after its client disconnects, but closing the server only waits for open connections.
 const running = new Set<Promise<unknown>>();
 function track<T>(work: Promise<T>): Promise<T> {
@@ -48,6 +55,7 @@ async function pay(id: string, signal: AbortSignal): Promise<string> {
 
 const server = app.listen(Number(PORT), "127.0.0.1");
 process.once("SIGTERM", async () => {
+  stopping = true;
   const until = AbortSignal.timeout(25_000);
   // `locks.close` aborts running payments, so give them most of the grace period first.
   const drained = new Promise((resolve) => server.close(resolve)).then(() => Promise.allSettled(running));

@@ -2,12 +2,12 @@ import "reflect-metadata";
 import { setTimeout as sleep } from "node:timers/promises";
 import {
   BadRequestException,
+  type BeforeApplicationShutdown,
   ConflictException,
   Controller,
   HttpCode,
   Inject,
   Module,
-  type OnApplicationShutdown,
   Param,
   Post,
   Res,
@@ -76,18 +76,25 @@ async function pay(id: string, signal: AbortSignal): Promise<string> {
     },
   ],
 })
-class AppModule implements OnApplicationShutdown {
+class AppModule implements BeforeApplicationShutdown {
   @Inject(LOCKS) readonly locks!: Locks;
 
-  async onApplicationShutdown(): Promise<void> {
+  // Nest waits for open connections without a deadline before it calls `onApplicationShutdown`.
+  async beforeApplicationShutdown(): Promise<void> {
     const until = AbortSignal.timeout(25_000);
     // `locks.close` aborts running payments, so give them most of the grace period first.
-    await Promise.race([Promise.allSettled(running), sleep(24_000, undefined, { ref: false })]);
+    const closed = new Promise((resolve) => app.getHttpServer().close(resolve));
+    const drained = closed.then(() => Promise.allSettled(running));
+    await Promise.race([drained, sleep(24_000, undefined, { ref: false })]);
     await this.locks.close({ until }).catch(console.error);
-    await redis.quit();
+    redis.disconnect(); // `quit` would wait for Redis during an outage.
   }
 }
 
-const app = await NestFactory.create(AppModule, { logger: ["error", "warn"] });
+const app = await NestFactory.create(AppModule, {
+  logger: ["error", "warn"],
+  return503OnClosing: true,
+  forceCloseConnections: true,
+});
 app.enableShutdownHooks();
 await app.listen(Number(PORT), "127.0.0.1");
