@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { afterAll, afterEach, beforeAll, expect, it, vi } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
-import type { LockStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
@@ -79,7 +78,7 @@ it("a second invocation takes over within Netlify's 30 seconds if its steps have
   const figure = (name: string) => Number(page.match(`${name}: ([\\d_]+)`)?.[1]?.replaceAll("_", ""));
   const [ttlMs, waitMs] = [figure("ttlMs"), figure("waitMs")];
   const job = { job: "digest", occurrence: "today", ttlMs, whenRunning: "wait", waitMs } as const;
-  const invoke = (store: LockStore, step: () => unknown) =>
+  const invoke = (store: ReturnType<typeof memoryStore>, step: () => unknown) =>
     createCron({ store }).run(job, () => createOnce({ store })("step", step, { ttlMs }));
 
   const store = memoryStore();
