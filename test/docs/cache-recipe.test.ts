@@ -102,6 +102,17 @@ onEveryEngine("the cache stampede sample", (f) => {
     expect(Date.now() - started).toBeLessThan(afterMs + RENDER_MS + 3500);
   });
 
+  it("finishes a slow render even if an outage costs it the lease", async () => {
+    const { processes, render } = await startSite(1);
+    render.mockImplementation(async (signal?: AbortSignal) => {
+      for (const one of processes) one.isCutOff = true;
+      await sleep(6000);
+      signal?.throwIfAborted();
+      return HTML;
+    });
+    expect(await processes[0]?.get()).toBe(HTML);
+  });
+
   it("times out within the request limit if the render takes 20 seconds", async () => {
     const { render, burst, mostRequests } = await startSite(CALLERS);
     render.mockImplementation(() => sleep(20_000).then(() => HTML));

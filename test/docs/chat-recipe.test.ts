@@ -90,15 +90,20 @@ onEveryEngine("the chat guide's thread", (f) => {
     expect([await send(message), texts()]).toEqual([400, ["one", "reply"]]);
   });
 
-  it("answers later messages after one that the model can't accept", async () => {
+  it("keeps a new message and its partial reply if the model fails midway", async () => {
     const { send, texts } = await openThread();
-    const model = new MockLanguageModelV4({
-      async doStream(call) {
-        if (JSON.stringify(call.prompt).includes("too long")) throw new Error("The prompt is too long.");
-        return replying("reply").doStream(call);
-      },
-    });
-    for (const text of ["too long", "three"]) await send(question(text), model);
-    expect(texts()).toEqual(["one", "reply", "three", "reply"]);
+    await send(question("two"), streaming(...start("partial"), { type: "error", error: "overloaded" }));
+    expect(texts()).toEqual(["one", "reply", "two", "partial"]);
+  });
+
+  it("keeps a new message if the model is down, and answers it when it's resent", async () => {
+    const { send, texts } = await openThread();
+    await send(
+      question("two"),
+      new MockLanguageModelV4({ doStream: () => Promise.reject(new Error("down")) }),
+    );
+    expect(texts()).toEqual(["one", "reply", "two"]);
+    await send(question("two"));
+    expect(texts()).toEqual(["one", "reply", "two", "reply"]);
   });
 });
