@@ -103,6 +103,8 @@ onEveryEngine("the chat guide's thread", (f) => {
       new MockLanguageModelV4({ doStream: () => Promise.reject(new Error("down")) }),
     );
     expect(texts()).toEqual(["one", "reply", "two"]);
+    await send(question("two"), streaming(...start("partial"), { type: "error", error: "overloaded" }));
+    expect(texts()).toEqual(["one", "reply", "two", "partial"]);
     await send(question("two"));
     expect(texts()).toEqual(["one", "reply", "two", "reply"]);
   });
