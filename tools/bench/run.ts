@@ -47,7 +47,7 @@ const { values } = parseArgs({
     engine: { type: "string", default: "redis-server" },
     only: { type: "string", default: BY_DEFAULT.join() },
     docs: { type: "boolean", default: false },
-    /** @deprecated Has no effect. A run takes about seven minutes. */
+    /** @deprecated Has no effect. A run takes about ten minutes. */
     quick: { type: "boolean" },
     help: { type: "boolean", default: false },
   },
