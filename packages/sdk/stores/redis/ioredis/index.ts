@@ -98,8 +98,7 @@ function checkIoredis(client: IoredisClient): Ioredis {
 
 function ioredisConnection(client: Ioredis): Connection {
   const isReady = () => client.status === "ready";
-  const errors = watchErrors(client);
-  const rejectIfRefused = <T>(reply: Promise<T>): Promise<T> => (isReady() ? reply : errors.failFast(reply));
+  const { connectionError, rejectIfRefused } = watchErrors(client, isReady);
   const send = sender(client);
   return {
     maker: "ioredisStore",
@@ -116,7 +115,7 @@ function ioredisConnection(client: Ioredis): Connection {
       if (client.mode === "monitor") return "the client is in monitor mode; give the store its own client.";
       return undefined;
     },
-    connectionError: () => (isReady() ? undefined : errors.latest),
+    connectionError,
     send: (command, signal) => rejectIfRefused(send(command, signal)),
     sendTogether: client.isCluster
       ? "a Cluster may send WAIT and the script on different connections, and resends both after a redirect. Omit acks, or use a Redis client for a single primary."

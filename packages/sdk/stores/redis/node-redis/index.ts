@@ -116,8 +116,7 @@ function nodeRedisConnection(client: NodeRedisClient, kind: Kind): Connection {
   const keyPrefix = String((client as { _keyPrefix?: unknown })._keyPrefix ?? "");
   const socket = (client as { options?: { socket?: { host?: unknown; port?: unknown } } }).options?.socket;
   const isReady = () => (client as { isReady?: boolean }).isReady !== false;
-  const errors = watchErrors(client);
-  const rejectIfRefused = <T>(reply: Promise<T>): Promise<T> => (isReady() ? reply : errors.failFast(reply));
+  const { connectionError, rejectIfRefused } = watchErrors(client, isReady);
   return {
     maker: "nodeRedisStore",
     host: socket?.host,
@@ -128,7 +127,7 @@ function nodeRedisConnection(client: NodeRedisClient, kind: Kind): Connection {
       client.isOpen
         ? undefined
         : "the client is not connected: await client.connect() first, and close it after the last release.",
-    connectionError: () => (isReady() ? undefined : errors.latest),
+    connectionError,
     send: (command, signal) => rejectIfRefused(send(withPrefix(keyPrefix, command), signal)),
     sendTogether:
       typeof sendTogether === "string"

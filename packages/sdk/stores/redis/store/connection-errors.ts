@@ -7,7 +7,7 @@ interface Emitter {
 }
 
 /** What all of a client's stores share, so that the client gets only one set of listeners. */
-export interface ErrorWatcher {
+interface ErrorWatcher {
   /** The client's latest error since it was last ready. */
   latest: Error | undefined;
   /**
@@ -17,20 +17,29 @@ export interface ErrorWatcher {
   failFast<T>(reply: Promise<T>): Promise<T>;
 }
 
+/** One store's view of the watcher. A client that's ready has no error to report. */
+interface ConnectionErrors {
+  connectionError(): Error | undefined;
+  rejectIfRefused<T>(reply: Promise<T>): Promise<T>;
+}
+
 const watchers = new WeakMap<object, ErrorWatcher>();
 
 /**
  * Tracks connection errors so that they can be reported. Without this, callers would see only timeouts, because a
  * client queues commands while it reconnects.
  */
-export function watchErrors(client: object): ErrorWatcher {
+export function watchErrors(client: object, isReady: () => boolean): ConnectionErrors {
   const emitter = client as Emitter;
   // An app may create a view of its client per request, as with node-redis's `withAbortSignal`. Each view is a new
   // object, but they all share one table of listeners.
   const key = emitter._events ?? emitter;
   const watcher = watchers.get(key) ?? createWatcher(emitter);
   watchers.set(key, watcher);
-  return watcher;
+  return {
+    connectionError: () => (isReady() ? undefined : watcher.latest),
+    rejectIfRefused: (reply) => (isReady() ? reply : watcher.failFast(reply)),
+  };
 }
 
 function createWatcher(client: Emitter): ErrorWatcher {
