@@ -9,7 +9,8 @@ import {
   type ViteUserConfig,
 } from "vitest/config";
 import { ENTRIES, PACKAGES } from "./scripts/package/entries.ts";
-import { SLOW_GROUPS } from "./test/support/groups.mjs";
+import { filePatterns } from "./test/support/group-patterns.ts";
+import { GROUPS } from "./test/support/groups.mjs";
 import { LongestFirst } from "./test/support/longest-first.ts";
 
 const ROOT = fileURLToPath(new URL(".", import.meta.url));
@@ -23,7 +24,6 @@ const alias = Object.entries(ENTRIES).map(([subpath, source]) => ({
 }));
 
 const shared = {
-  maxWorkers: 2,
   globalSetup: ["test/support/prepare-group.ts"],
   setupFiles: [
     "test/support/refuse-unprepared.ts",
@@ -41,45 +41,21 @@ const shared = {
  */
 const SECOND_TRIES_IN_REAL_TIME = process.env.CI && !process.env.HOLDFAST_NO_SECOND_TRY ? 1 : 0;
 
-const quick: TestProjectInlineConfiguration = {
-  resolve: { alias },
-  test: {
-    ...shared,
-    name: "quick",
-    include: WITH_TESTS.map((folder) => `${folder}/**/*.test.ts`),
-    exclude: [
-      "**/node_modules/**",
-      // Virtual time wouldn't wait for a child process or for a client with a manually advanced clock.
-      "**/*-process.test.ts",
-      "test/web-locks/machines.test.ts",
-      ...Object.values(SLOW_GROUPS).flatMap(({ files, quickToo }) => (quickToo ? [] : files)),
-    ],
-    provide: { time: "virtual", programs: ["redis-server"], builds: [] },
-    isolate: false,
-    sequence: { groupOrder: 1 },
-  },
-};
-
-const slowGroups = Object.entries(SLOW_GROUPS).map(
+const projects = Object.entries(GROUPS).map(
   (
-    [
-      name,
-      { files, but = [], time = "real", quickToo, programs = ["redis-server"], builds = [], maxWorkers },
-    ],
+    [name, { time = "real", programs = ["redis-server"], builds = [], maxWorkers = 2 }],
     i,
-    groups,
   ): TestProjectInlineConfiguration => ({
     resolve: { alias },
     test: {
       ...shared,
+      ...filePatterns(name),
       name,
-      maxWorkers: maxWorkers ?? shared.maxWorkers,
-      include: quickToo && process.env.HOLDFAST_REAL_TIME ? ["test/**/*.test.ts"] : [...files],
-      exclude: ["**/node_modules/**", ...but, ...groups.slice(i + 1).flatMap(([, later]) => later.files)],
+      maxWorkers,
       provide: { time, programs, builds },
       retry: time === "real" ? SECOND_TRIES_IN_REAL_TIME : 0,
-      isolate: !quickToo,
-      sequence: { groupOrder: i + 2 },
+      isolate: name !== "quick" && name !== "timed",
+      sequence: { groupOrder: i + 1 },
     },
   }),
 );
@@ -104,7 +80,7 @@ export function configFor(folder: string): ViteUserConfig {
       // No test imports Lua files, so watch mode and `--changed` would otherwise miss the affected tests.
       forceRerunTriggers: [...configDefaults.forceRerunTriggers, "**/*.lua"],
       sequence: { sequencer: LongestFirst },
-      projects: [quick, ...slowGroups].map((project) =>
+      projects: projects.map((project) =>
         mergeConfig(project, { root: ROOT, test: { exclude: elsewhere.map((other) => `${other}/**`) } }),
       ),
       coverage: {

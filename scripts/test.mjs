@@ -13,7 +13,7 @@ const [first = "", ...rest] = given;
 if (first === "versions") {
   run("node", "scripts/system-packages.ts", "redis-server");
   run("node", "test/versions/run.ts", ...rest);
-} else if (GROUPS.includes(first)) {
+} else if (Object.hasOwn(GROUPS, first)) {
   vitest("--project", first, ...rest);
 } else if (/^[^-]/.test(first) || given.some(isPath)) {
   vitest(...given.map((word) => (isPath(word) ? fromRoot(word) : word)));

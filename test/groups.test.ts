@@ -1,28 +1,31 @@
 import { globSync } from "node:fs";
-import { matchesGlob } from "node:path";
+import { relative } from "node:path";
 import { expect, it } from "vitest";
-import type { TestProjectInlineConfiguration } from "vitest/config";
-import config from "../vitest.config.ts";
+import { createVitest } from "vitest/node";
 import { GROUPS } from "./support/groups.mjs";
 
-const projects = ((config.test?.projects ?? []) as TestProjectInlineConfiguration[]).map(
-  ({ test }) => test ?? {},
-);
-const files = globSync("**/*.test.*", { exclude: ["**/node_modules", "**/dist"] }).map((file) =>
-  file.replaceAll("\\", "/"),
-);
-const matches = (file: string, patterns: string[] = []) =>
-  patterns.some((pattern) => matchesGlob(file, pattern));
+const toPosix = (path: string) => path.replaceAll("\\", "/");
+const files = globSync("**/*.test.*", { exclude: ["**/node_modules", "**/dist"] }).map(toPosix);
+const folders = Object.entries(GROUPS)
+  .flatMap(([group, { folders }]) => folders.map((folder) => ({ group, folder })))
+  .sort((a, b) => b.folder.length - a.folder.length);
 
-it("each file of tests runs in a group of CI", () => {
-  expect(projects.map(({ name }) => name)).toEqual(GROUPS);
+function expectedGroups(file: string): string[] {
+  if (file.endsWith("-process.test.ts")) return ["timed"];
+  const suffix = /\.([^./]+)\.test\.ts$/.exec(file)?.[1];
+  const group = suffix ?? folders.find(({ folder }) => file.startsWith(`${folder}/`))?.group;
+  return group === "timed" ? ["quick", "timed"] : [group ?? "add its folder to test/support/groups.mjs"];
+}
+
+it("Vitest runs every test file in the group that its suffix or folder selects", async () => {
+  const vitest = await createVitest("test", { watch: false });
+  const found = await vitest.globTestSpecifications().finally(() => vitest.close());
+  const actual = found.map(({ moduleId, project }) => `${toPosix(relative(".", moduleId))}: ${project.name}`);
+  const expected = files.flatMap((file) => expectedGroups(file).map((group) => `${file}: ${group}`));
   expect(files).toContain("test/groups.test.ts");
-  const runs = (file: string) =>
-    projects.some(({ include, exclude }) => matches(file, include) && !matches(file, exclude));
-  expect(files.filter((file) => !runs(file))).toEqual([]);
+  expect(actual.sort()).toEqual(expected.sort());
 });
 
-it("each pattern of a group has a file", () => {
-  const patterns = projects.flatMap(({ include = [] }) => include);
-  expect(patterns.filter((pattern) => !files.some((file) => matchesGlob(file, pattern)))).toEqual([]);
+it("every folder listed in a group contains tests", () => {
+  expect(folders.filter(({ folder }) => !files.some((file) => file.startsWith(`${folder}/`)))).toEqual([]);
 });

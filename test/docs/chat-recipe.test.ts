@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { modulesOf } from "./page-modules.ts";
 
-// Checks what the chat guide's module saves, under virtual time. chat-guide.test.ts runs it over HTTP.
+// Checks what the chat guide's module saves, under virtual time. chat-guide.servers.test.ts runs it over HTTP.
 
 const { path } = modulesOf(["docs/guides/chat.md"]);
 

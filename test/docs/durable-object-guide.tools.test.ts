@@ -5,7 +5,7 @@ import { describe, expect, it, vi } from "vitest";
 import { blocksOf } from "./markdown.ts";
 import { createProject, PATIENCE, startWranglerDev } from "./wrangler-project.ts";
 
-// Follows the guide verbatim, with the packed package under `wrangler dev`. snippets.test.ts checks its types.
+// Follows the guide verbatim, with the packed package under `wrangler dev`. snippets.tools.test.ts checks its types.
 
 const PAGE = "docs/guides/durable-object.md";
 const page = await readFile(new URL(`../../${PAGE}`, import.meta.url), "utf8");

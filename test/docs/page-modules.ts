@@ -5,7 +5,7 @@ import { blocksOf } from "./markdown.ts";
 
 /**
  * Writes the modules marked `<!-- app: … -->` to a per-test-file folder where they can import Holdfast.
- * snippets.test.ts checks their types.
+ * snippets.tools.test.ts checks their types.
  */
 export function modulesOf(pages: readonly string[]) {
   const folder = mkdtempSync(join(import.meta.dirname, ".snippets-"));

@@ -147,7 +147,7 @@ it("pnpm test runs a file in each package that has tests", async () => {
   const folders = new Set(tests.map((file) => /^(?:packages\/)?[^/]+/.exec(file)?.[0]));
   // Without the script, `pnpm test` silently succeeds.
   for (const folder of folders) expect(read(`${folder}/package.json`), folder).toContain("scripts/test.mjs");
-  expect(await pnpm("--dir=tools", "test", "load/options.test.ts")).toMatch(/Test Files +1 passed/);
+  expect(await pnpm("--dir=tools", "test", "load/options.quick.test.ts")).toMatch(/Test Files +1 passed/);
 });
 
 it("the Worker's own deploy builds the Lua on the disk, and its own build refuses a package with other Lua", async () => {

@@ -1,11 +1,9 @@
 // This file is JavaScript because `npm test` and `.ci/run` load it with Node 20 before anything is installed.
 
 /**
- * @typedef {object} SlowGroup
- * @property {readonly string[]} files - A file matched by multiple groups belongs to the last one.
- * @property {readonly string[]} [but] - Files to exclude.
+ * @typedef {object} Group
+ * @property {readonly string[]} folders - Folders whose tests default to this group. The innermost folder wins.
  * @property {"real" | "virtual"} [time] - Default: `real`.
- * @property {true} [quickToo] - Whether `quick` also runs these files, under virtual time.
  * @property {number} [maxWorkers] - How many files run concurrently. Default: 2. Raise it for tests that mostly wait.
  * @property {readonly string[]} [programs] - Required programs that npm can't install. Default: `redis-server`.
  * @property {readonly string[]} [builds] - Turbo tasks to run first.
@@ -15,24 +13,41 @@ const BROWSERS = ["chromium", "firefox-esr", "webkit2gtk-driver", "xvfb"];
 const WORKER = "@holdfast/worker#build";
 
 /**
- * Slow tests, which need real servers, other processes, browsers, built packages, many seeds, or real time. Each group
- * is a Vitest project, a task (`npm test -- <name>`), and a step in `.ci/run`. All other tests belong to the `quick`
- * project (`npm test`).
+ * Each group is a Vitest project, a task (`npm test -- <name>`), and a step in `.ci/run`. A test file belongs to its
+ * folder's group, unless its name ends with another group's, as in `acl.servers.test.ts`.
  *
- * @type {Readonly<Record<string, SlowGroup>>}
+ * @type {Readonly<Record<string, Group>>}
  */
-export const SLOW_GROUPS = {
-  /** Real-time tests on a real server: every guarantee, waiting, one file per locking API, and multiprocess tests. */
-  timed: {
-    files: [
-      "test/{promises,core/waiting}/**/*.test.ts",
-      "test/core/{close,events,latch/waiting,election/campaign,fenced-writes/guard}.test.ts",
-      "test/{stores/store-contract,cron/run,http/requests,web-locks/machines}.test.ts",
-      "test/**/*-process.test.ts",
+export const GROUPS = {
+  /** Plain `npm test`: everything that needs no other servers, processes, browsers, builds, or many seeds. */
+  quick: {
+    folders: [
+      "packages/cli",
+      "packages/dev",
+      "packages/sdk",
+      "packages/service",
+      "test",
+      "test/compat",
+      "test/core",
+      "test/cron",
+      "test/docs",
+      "test/first",
+      "test/http",
+      "test/lua",
+      "test/once",
+      "test/properties",
+      "test/stores",
+      "test/support",
+      "test/web-locks",
     ],
-    // These don't depend on time, or already use a real server in `quick`.
-    but: ["test/promises/p12-{nothing-sent,set-up}.test.ts", "test/core/waiting/timeout-error.test.ts"],
-    quickToo: true,
+    time: "virtual",
+  },
+  /**
+   * Real-time tests on a real server: every guarantee, waiting, and one file per locking API. `quick` also runs these in
+   * virtual time, except for the `*-process.test.ts` files, which belong here whatever their folder.
+   */
+  timed: {
+    folders: ["test/core/waiting", "test/promises"],
     maxWorkers: 4,
   },
   /**
@@ -40,43 +55,45 @@ export const SLOW_GROUPS = {
    * with published clients; the Durable Object; and the service's routes.
    */
   servers: {
-    files: [
-      "packages/dev/testing/node/*.test.ts",
-      "test/stores/{redis,upstash}/*.test.ts",
-      "packages/dev/gateway/{conformance,engine}/*.test.ts",
-      "packages/service/server/{accounts,history,locks,overview}/*.test.ts",
-      "test/{chaos,core/replication}/*.test.ts",
-      "test/compat/red*.test.ts",
-      "test/core/quorum/*.test.ts",
-      "test/core/{acl,misuse}.test.ts",
-      "test/docs/chat-guide.test.ts",
-      "test/stores/durable-object/**/*.test.ts",
+    folders: [
+      "packages/dev/gateway/conformance",
+      "packages/dev/gateway/engine",
+      "packages/dev/testing/node",
+      "packages/service/server/accounts",
+      "packages/service/server/history",
+      "packages/service/server/locks",
+      "packages/service/server/overview",
+      "test/chaos",
+      "test/core/quorum",
+      "test/core/replication",
+      "test/stores/durable-object",
+      "test/stores/redis",
+      "test/stores/upstash",
     ],
     maxWorkers: 4,
   },
   /** Virtual-time tests: many seeds, mutants and models that validate the checkers, and mixed-version tests. */
   simulation: {
-    files: [
-      "packages/dev/testing/simulation/*.test.ts",
-      "test/docs/fault-injection/fault-injection.test.ts",
-      "test/{released,stopped-scripts}/**/*.test.ts",
-      "test/stores/memory/{fake-timers,differential/long}.test.ts",
-      "test/cron/schedule/{months,wall-times}.test.ts",
-      "test/service/alerts/drawn/*.test.ts",
-      "test/service/alerts/{alerts,blind-spots,dead-waiters,endings,full-database,hidden-holders,jobs-on-quorum,large-database,reports,repeats}.test.ts",
-      "tools/{quorum-model,simulation}/**/*.test.ts",
+    folders: [
+      "packages/dev/testing/simulation",
+      "test/released",
+      "test/service/alerts",
+      "test/stopped-scripts",
+      "tools/quorum-model",
+      "tools/simulation",
     ],
     time: "virtual",
   },
   /** The service, dashboard, CLI, and example apps, each in its target runtime. */
   apps: {
-    files: [
-      "test/{browser,cli,client,platforms,service/dashboard}/**/*.test.ts",
-      "test/service/*.test.ts",
-      "test/cron/{over-service,platforms/platforms}.test.ts",
-      "test/cron/platforms/vercel/{guarded-routes,next-throws,node-routes}.test.ts",
-      "test/core/fenced-writes/durable-object.test.ts",
-      "test/http/{lock-route,workerd,forms/*,unwrapped/*}.test.ts",
+    folders: [
+      "test/browser",
+      "test/cli",
+      "test/client",
+      "test/http/forms",
+      "test/http/unwrapped",
+      "test/platforms",
+      "test/service",
     ],
     programs: ["redis-server", ...BROWSERS],
     builds: ["build"],
@@ -84,23 +101,16 @@ export const SLOW_GROUPS = {
   },
   /** Developer tooling: built packages, `npm start`, documentation snippets, and measurement tools. */
   tools: {
-    files: [
-      "test/{e2e,public-surface}/**/*.test.ts",
-      "test/docs/{defaults,durable-object-guide,first-mistakes,reference,snippets}.test.ts",
-      "tools/{bench,costs,verify}/**/*.test.ts",
-      "tools/load/{http-cycles,load}.test.ts",
-    ],
+    folders: ["test/e2e", "test/public-surface", "tools/bench", "tools/costs", "tools/load", "tools/verify"],
     programs: ["redis-server", "chromium"],
     builds: [WORKER],
   },
   /** Builds the documentation site and tests it in Chromium. */
-  site: { files: ["test/site/*.test.ts"], programs: ["chromium"] },
+  site: { folders: ["test/site"], programs: ["chromium"] },
   /** Compares the packed package with each release: names, types, flags, routes, and documentation examples. */
-  compatibility: { files: ["test/compatibility/*.test.ts"], builds: [WORKER] },
+  compatibility: { folders: ["test/compatibility"], builds: [WORKER] },
   /** The built package in every runtime. */
-  runtimes: { files: ["test/runtimes/*.test.ts"], programs: ["redis-server", "chromium"], builds: [WORKER] },
+  runtimes: { folders: ["test/runtimes"], programs: ["redis-server", "chromium"], builds: [WORKER] },
   /** The package as users install it, from the registry and in typical projects. */
-  install: { files: ["test/install/*.test.ts"], builds: ["//#bundle"] },
+  install: { folders: ["test/install"], builds: ["//#bundle"] },
 };
-
-export const GROUPS = ["quick", ...Object.keys(SLOW_GROUPS)];

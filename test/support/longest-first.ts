@@ -4,11 +4,11 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 const LONG = [
   "test/browser/keeping.test.ts",
   "test/core/waiting/dead-with-holder.test.ts",
-  "test/docs/snippets.test.ts",
+  "test/docs/snippets.tools.test.ts",
   "test/install/installs.test.ts",
   "test/install/workspace.test.ts",
   "test/service/dashboard/dashboard.test.ts",
-  "test/stores/memory/differential/long.test.ts",
+  "test/stores/memory/differential/long.simulation.test.ts",
   "tools/simulation/mutants/mutants.test.ts",
 ];
 

@@ -18,11 +18,11 @@ const SERVERS = {
 const TESTS = [
   "test/core/commands",
   "test/once/once.test.ts",
-  "test/core/fenced-writes/guard.test.ts",
+  "test/core/fenced-writes/guard.timed.test.ts",
   "test/core/latch/opening.test.ts",
   "test/core/sharing/kinds.test.ts",
   "test/core/sharing/semaphore.test.ts",
-  "test/stores/store-contract.test.ts",
+  "test/stores/store-contract.timed.test.ts",
   "test/core/waiting/order.test.ts",
 ];
 

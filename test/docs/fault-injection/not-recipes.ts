@@ -1,6 +1,6 @@
 /** Samples excluded from the recipe table, grouped by reason. */
 export const NOT_RECIPES: Readonly<Record<string, readonly string[]>> = {
-  "It only shows what a call answers, and snippets.test.ts runs it.": [
+  "It only shows what a call answers, and snippets.tools.test.ts runs it.": [
     "occurrences-deliver",
     "start-race-condition",
     "start-locks-request",

@@ -6,7 +6,7 @@ import { ROOT, sourcesAt } from "./sources.ts";
 import type { Row } from "./table.ts";
 
 /** A recipe's top-level declarations and default export. */
-// biome-ignore lint/suspicious/noExplicitAny: recipes are compiled at runtime. snippets.test.ts checks their types.
+// biome-ignore lint/suspicious/noExplicitAny: recipes are compiled at runtime. snippets.tools.test.ts checks their types.
 export type Pasted = any;
 
 /** The mock modules and globals available to a recipe. */

@@ -7,7 +7,7 @@ import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
 import { cronClient, fails } from "../../client.ts";
 import { goTo } from "../../schedule/time.ts";
 
-// Tests wrapping an app's existing cron routes. node-routes.test.ts covers `(req, res)` routes.
+// Tests wrapping an app's existing cron routes. node-routes.apps.test.ts covers `(req, res)` routes.
 
 const CRON_SECRET = "0123456789abcdef";
 const NIGHTLY = "0 0 * * *";
