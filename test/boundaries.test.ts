@@ -31,7 +31,7 @@ it.each([
   ["a file of its folder that stands higher", "sdk/core/errors.ts", "./create-locks.ts"],
   ["an earlier module that it does not use", ONCE, "../compat/redlock/index.ts"],
   ["another package by a path", "sdk/client/client.ts", "../../service/protocol/index.ts"],
-  ["a module of which it uses other files only", "sdk/cron/job/deliver.ts", "../../once/call.ts"],
+  ["a module of which it uses other files only", "sdk/cron/job/handle-delivery.ts", "../../once/call.ts"],
   ["the package by its name", ONCE, "holdfast/cron"],
   ["a file by the name that a compiler would give it", ONCE, "../cron/index.js"],
   ["a helper of tests", "sdk/core/errors.ts", "./test-clock.ts"],

@@ -2,16 +2,16 @@ import tab from "@bomb.sh/tab/commander";
 import { Command, CommanderError } from "commander";
 import { Signalled } from "./child/signals.ts";
 import { breakCommand } from "./commands/break.ts";
+import type { Given } from "./commands/common-options.ts";
 import { doctorCommand } from "./commands/doctor.ts";
 import { initCommand } from "./commands/init.ts";
 import { inspectCommand } from "./commands/inspect.ts";
 import { keysCommand } from "./commands/keys.ts";
 import { lockCommand } from "./commands/lock.ts";
+import { historyCommand, lsCommand } from "./commands/ls-and-history.ts";
 import { removeJobCommand } from "./commands/remove-job.ts";
 import { runCommand } from "./commands/run.ts";
 import { serveCommand } from "./commands/serve.ts";
-import type { Given } from "./commands/shared.ts";
-import { historyCommand, lsCommand } from "./commands/show.ts";
 import { EXIT, toFailure, usage } from "./failure.ts";
 import { printMessage } from "./output/text.ts";
 

@@ -6,7 +6,6 @@ export { pagePath } from "./client/transport/requests.ts";
 export { readPage } from "./client/transport/responses.ts";
 export type { ServiceResponse } from "./client/transport/transport.ts";
 export { onAbort } from "./core/abort.ts";
-export { checkKnown } from "./core/check.ts";
 export { MAX_TIMER_MS, raceTimeout, sleep } from "./core/clock.ts";
 export { listNames, scanKeys } from "./core/commands/list-keys.ts";
 export { listNamedLocks } from "./core/commands/list-locks.ts";
@@ -16,7 +15,7 @@ export { hash, sameDigest, sha1, sha256 } from "./core/digest.ts";
 export { hasCode, REFUSAL_REASONS } from "./core/errors.ts";
 export { notify } from "./core/events.ts";
 export { inspection, SHOWN } from "./core/kinds/inspection.ts";
-export { createCleanUp } from "./core/lease/clean-up.ts";
+export { createCleanUp } from "./core/lease/cleanup.ts";
 export { HeldLease } from "./core/lease/held-lease.ts";
 export { MIN_TTL_MS, MODE_CHECK_FENCE } from "./core/limits.ts";
 export { buildKeys } from "./core/names.ts";
@@ -24,13 +23,6 @@ export { parseUrl } from "./core/parse-url.ts";
 export { readVariable, variableNames } from "./core/platform.ts";
 export { cloudflareError } from "./core/store/cloudflare-error.ts";
 export { isTcpUrl } from "./core/store/credentials.ts";
-export { networkFailure } from "./core/store/fetch-failure.ts";
-export { safeErrorMessage, withExplanation } from "./core/store/redact.ts";
-export { isQueued } from "./core/store/replies.ts";
-export { REFUSES_KEY_LOCKING } from "./core/store/script-runner.ts";
-export { findRefusalReason, isStoppedError } from "./core/store/server-error.ts";
-export { NoStreamsError } from "./core/store/subscribe.ts";
-export { withTimeLimit } from "./core/store/time-limit.ts";
 export {
   type Credentials,
   findDatabase,
@@ -39,18 +31,26 @@ export {
   readNamespaceVariable,
   readPair,
   UPSTASH_VARIABLES,
-} from "./core/store/variables.ts";
+} from "./core/store/env-vars.ts";
+export { networkFailure } from "./core/store/fetch-failure.ts";
+export { safeErrorMessage, withExplanation } from "./core/store/redact.ts";
+export { isQueued } from "./core/store/replies.ts";
+export { REFUSES_KEY_LOCKING } from "./core/store/script-runner.ts";
+export { findRefusalReason, isStoppedError } from "./core/store/server-error.ts";
+export { NoStreamsError } from "./core/store/subscribe.ts";
+export { withTimeLimit } from "./core/store/time-limit.ts";
+export { checkKnown } from "./core/validate.ts";
 export { findNewFailures, jobExists, mayHaveMissedFailures } from "./cron/commands/job-list.ts";
 export { createJobOverview } from "./cron/commands/job-overview.ts";
-export { deliver } from "./cron/job/deliver.ts";
-export type { Origin } from "./cron/job/origin.ts";
+export type { Origin } from "./cron/job/delivery-origin.ts";
+export { deliver } from "./cron/job/handle-delivery.ts";
 export { occurrenceByHand } from "./cron/schedule/occurrence.ts";
 export { allowedDelayMs } from "./cron/status/due.ts";
 export { type ExplainedKey, explainKey, type ReadableResult } from "./http/explain-key.ts";
-export { matchedEntries } from "./http/hono/follow/router.ts";
-export { takeBody } from "./http/hono/take-body.ts";
-export { mayBeRequestKey, outlineOf } from "./http/outline.ts";
+export { takeBody } from "./http/hono/buffer-body.ts";
+export { matchedEntries } from "./http/hono/tracking/router.ts";
 export { possibleOnceKeys } from "./http/request-key.ts";
+export { mayBeRequestKey, outlineOf } from "./http/response-summary.ts";
 export { replay, type StoredResponse } from "./http/stored-response.ts";
 export {
   canBeKey,

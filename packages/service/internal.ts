@@ -2,4 +2,4 @@
 // internals, so add one only if the public API isn't enough.
 
 export { type AllowedNames, mayName } from "./protocol/allowed-names.ts";
-export { SCOPES } from "./protocol/plain.ts";
+export { SCOPES } from "./protocol/shared-types.ts";

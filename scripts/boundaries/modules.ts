@@ -35,7 +35,7 @@ export const MODULES: Readonly<Record<string, Module>> = {
   "sdk/first": { uses: ["sdk/core", "sdk/runs", "sdk/once/missing-value.ts"], layers: ["commands", "."] },
   "sdk/http": {
     uses: ["sdk/core", "sdk/runs", "sdk/once"],
-    layers: [".", "fetch node hono/follow", "index.ts express fastify hono"],
+    layers: [".", "fetch node hono/tracking", "index.ts express fastify hono"],
   },
   "sdk/cron": {
     uses: [
@@ -76,7 +76,7 @@ export const MODULES: Readonly<Record<string, Module>> = {
   "service/protocol": { uses: [], layers: [".", "routes", "index.ts"] },
   "service/dashboard": {
     uses: ["service/protocol"],
-    layers: ["site/api", "site/state", "site/parts", "site/views site/docs", ". site"],
+    layers: ["site/api", "site/state", "site/components", "site/views site/docs", ". site"],
   },
   "service/server": {
     uses: ["service/protocol"],

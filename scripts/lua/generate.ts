@@ -25,7 +25,7 @@ const REFUSE_STALE_LUA = `
 })();
 `;
 
-/** Names the replica acknowledgment rule, defined in `commands/acknowledged.ts` in `core` or `runs`. */
+/** Names the replica acknowledgment rule, defined in `commands/replica-ack-rules.ts` in `core` or `runs`. */
 const ACKNOWLEDGED = /^--@acknowledged (\w+)$/m;
 /** Marks a script that uses keys that aren't in KEYS. */
 const PLAIN = /^--@plain$/m;
@@ -88,7 +88,7 @@ function scriptsFile(folder: string, scripts: readonly Linked[]): string {
     importLine(["type Script", "script"], "core/store/store.ts"),
     importLine(
       [...rules].sort(),
-      `${folder === FOLDERS.locks ? folder : FOLDERS.runs}commands/acknowledged.ts`,
+      `${folder === FOLDERS.locks ? folder : FOLDERS.runs}commands/replica-ack-rules.ts`,
     ),
     ...Object.entries(FOLDERS).map(([prefix, other]) =>
       importLine([...sharedPieces(prefix, scripts).keys()], `${other}commands/modules.generated.ts`),

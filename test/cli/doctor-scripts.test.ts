@@ -2,12 +2,12 @@ import { globSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { firstDuplicate, jobDuplicate, onceDuplicate } from "../../packages/cli/doctor/checks/duplicates.ts";
-import { lifetimes, PAYLOADS } from "../../packages/cli/doctor/checks/lifetimes.ts";
+import { lifetimes, PAYLOADS } from "../../packages/cli/doctor/checks/key-ttls.ts";
 import { scriptErrors } from "../../packages/cli/doctor/checks/script-errors.ts";
 import { scriptMemory } from "../../packages/cli/doctor/checks/script-memory.ts";
 import { type Database, restDatabase } from "../../packages/cli/doctor/database.ts";
-import { examine } from "../../packages/cli/doctor/examine.ts";
 import type { Check } from "../../packages/cli/doctor/finding.ts";
+import { examine } from "../../packages/cli/doctor/run-checks.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
 import { changingScripts, ERROR_FORMS, withErrorsAs } from "../support/other-lua.ts";
 

@@ -109,8 +109,8 @@ describe("the build of a script", () => {
 });
 
 describe("the build of a form", () => {
-  // `unnamed` hides the form from the build, so the loops in form.lua run.
-  const formModule = (separator: string) => `local Form = require('locks.form')
+  // `unnamed` hides the form from the build, so the loops in delimited.lua run.
+  const formModule = (separator: string) => `local Form = require('locks.delimited')
     local Sample = {}
     local NAMED = { separator = '${separator}', fields = { { 'a', tostring }, { 'n', tonumber }, { 'z', tostring } } }
     local function unnamed()
@@ -126,7 +126,7 @@ describe("the build of a form", () => {
     end
     return Sample`;
 
-  it.each([" ", ","])("decodes and encodes like form.lua, with the separator %j", (separator) => {
+  it.each([" ", ","])("decodes and encodes like delimited.lua, with the separator %j", (separator) => {
     const built = build("return Sample.built(ARGV[1])", formModule(separator));
     const plain = build("return Sample.plain(ARGV[1])", formModule(separator));
     expect([built, plain].map((source) => source.includes("separator"))).toEqual([false, true]);

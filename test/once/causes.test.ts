@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { cronClient } from "../cron/client.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 
-// Tests how jobs and `once` store errors. See `error-text.test.ts` for the rule.
+// Tests how jobs and `once` store errors. See `format-error.test.ts` for the rule.
 
 const STORED = "TypeError: GET /report?page=2&token=*** failed; caused by Error: no route to ***";
 

@@ -1,7 +1,7 @@
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
-import { slowDown } from "../../packages/service/dashboard/site/state/pace.ts";
+import { slowDown } from "../../packages/service/dashboard/site/state/poll-interval.ts";
 import { lockService } from "../../packages/service/server/index.ts";
 
 import { type Month, perMonth } from "./month.ts";

@@ -57,7 +57,7 @@ const CYCLES_TIMEOUT_MS = 60_000;
 const IDLE_TIMEOUT_MS = 45_000;
 /**
  * The longest TTL allowed on a key: the sum of a 10 s lease, `QUEUE_MS` (120 s), `MEMORY_MS` (60 s), and `SLACK_MS`
- * (60 s) from `lifetimes.lua`. This is a loose upper bound, because the queue's 120 s overlap the lease and
+ * (60 s) from `ttl.lua`. This is a loose upper bound, because the queue's 120 s overlap the lease and
  * `MEMORY_MS` instead of adding to them.
  */
 export const MAX_TTL_MS = 250_000;

@@ -3,7 +3,7 @@ import { isatty } from "node:tty";
 import { EXIT, exitCodeOfSignal } from "../failure.ts";
 import { type ChildCommand, notStarted, withInheritedSettings } from "./command.ts";
 import { inheritedDescriptors } from "./descriptors.ts";
-import { findFamily, type Member, type Scope } from "./family.ts";
+import { findFamily, type Member, type Scope } from "./process-tree.ts";
 
 interface ChildExit {
   /** The command's exit code, or 128 + n if signal n killed it. */

@@ -3,10 +3,10 @@ import type { Lease } from "@holdfast/sdk";
 import { EXIT, Failure } from "../failure.ts";
 import { printMessage } from "../output/text.ts";
 import type { ChildCommand } from "./command.ts";
-import type { Scope } from "./family.ts";
-import { startGuard } from "./guard.ts";
+import type { Scope } from "./process-tree.ts";
 import { Signalled, type Signals } from "./signals.ts";
 import { atTerminal, type Child, sendTo, startChild } from "./start-child.ts";
+import { startGuard } from "./watchdog.ts";
 
 export interface Held {
   readonly lease: Lease;

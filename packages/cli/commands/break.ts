@@ -3,10 +3,10 @@ import { connected } from "../connect.ts";
 import { usage } from "../failure.ts";
 import { lockText } from "../output/locks.ts";
 import { print, printable, printMessage } from "../output/text.ts";
-import { confirm } from "./ask.ts";
+import { addConnectionOptions, whole } from "./common-options.ts";
 import { type BreakOptions, forgetOnceKey, forgetRequest } from "./forget.ts";
 import { findKeys } from "./inspect.ts";
-import { addConnectionOptions, whole } from "./shared.ts";
+import { confirm } from "./prompt.ts";
 
 interface Targets {
   readonly forget?: string;

@@ -3,8 +3,8 @@ import { listenToSignals } from "../child/signals.ts";
 import { type ConnectOptions, openDatabase } from "../connect.ts";
 import { commands, hashing, keyLocking, listing, scripts } from "../doctor/checks/commands.ts";
 import { firstDuplicate, jobDuplicate, onceDuplicate } from "../doctor/checks/duplicates.ts";
-import { cost, handOver } from "../doctor/checks/hand-over.ts";
-import { lifetimes } from "../doctor/checks/lifetimes.ts";
+import { cost, handOver } from "../doctor/checks/handover.ts";
+import { lifetimes } from "../doctor/checks/key-ttls.ts";
 import { requestSize, scriptLimit } from "../doctor/checks/limits.ts";
 import { replicas, slots } from "../doctor/checks/nodes.ts";
 import { readRegions } from "../doctor/checks/read-regions.ts";
@@ -12,13 +12,13 @@ import { scriptErrors } from "../doctor/checks/script-errors.ts";
 import { scriptMemory } from "../doctor/checks/script-memory.ts";
 import { clock, connection, eviction } from "../doctor/checks/server.ts";
 import { channels, wakeUps } from "../doctor/checks/wake-ups.ts";
-import { examine } from "../doctor/examine.ts";
 import type { Check } from "../doctor/finding.ts";
 import { createReport, reportText } from "../doctor/report.ts";
+import { examine } from "../doctor/run-checks.ts";
 import { environment } from "../environment.ts";
 import { EXIT } from "../failure.ts";
 import { print } from "../output/text.ts";
-import { addConnectionOptions, type Given } from "./shared.ts";
+import { addConnectionOptions, type Given } from "./common-options.ts";
 
 /** In report order. The first check opens the connection. */
 const CHECKS: readonly Check[] = [

@@ -11,7 +11,7 @@ import { EXIT, Failure, usage } from "../failure.ts";
 import type { OnceKeys } from "../once-keys.ts";
 import { keyText } from "../output/once-keys.ts";
 import { print, printable, printMessage } from "../output/text.ts";
-import { confirm, readCaller } from "./ask.ts";
+import { confirm, readCaller } from "./prompt.ts";
 
 // Implements `holdfast break --forget` and `--forget-request`. Without these flags, `break` never clears a key.
 

@@ -14,8 +14,8 @@ import type { OnceKeys } from "../once-keys.ts";
 import { lockJson, lockText } from "../output/locks.ts";
 import { keyJson, keyText } from "../output/once-keys.ts";
 import { printMessage } from "../output/text.ts";
-import { readCaller } from "./ask.ts";
-import { addShowOptions, type ShowOptions, show } from "./show.ts";
+import { addShowOptions, type ShowOptions, show } from "./ls-and-history.ts";
+import { readCaller } from "./prompt.ts";
 
 interface InspectOptions extends ShowOptions {
   readonly request?: string;

@@ -4,7 +4,7 @@ import { type Command, InvalidArgumentError } from "commander";
 import { usage } from "../failure.ts";
 import { moment, print, printable, printMessage } from "../output/text.ts";
 import { type ServiceOptions, serviceApi } from "../service-api.ts";
-import { duration, time } from "./shared.ts";
+import { duration, time } from "./common-options.ts";
 
 interface KeysOptions extends ServiceOptions {
   readonly json?: boolean;

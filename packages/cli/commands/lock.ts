@@ -8,7 +8,15 @@ import { supervise } from "../child/supervise.ts";
 import { type ConnectOptions, connected } from "../connect.ts";
 import { EXIT, Failure, usage } from "../failure.ts";
 import { printMessage, span } from "../output/text.ts";
-import { addConnectionOptions, choice, duration, type Given, readCommand, time, whole } from "./shared.ts";
+import {
+  addConnectionOptions,
+  choice,
+  duration,
+  type Given,
+  readCommand,
+  time,
+  whole,
+} from "./common-options.ts";
 
 export interface HoldOptions extends ConnectOptions {
   readonly ttlMs: number;

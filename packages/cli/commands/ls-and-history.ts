@@ -7,7 +7,7 @@ import { type LockList, scanLocks, watchLocks } from "../list-locks.ts";
 import { jobJson, jobsText, runJson, runsText } from "../output/jobs.ts";
 import { lockJson, locksText } from "../output/locks.ts";
 import { print } from "../output/text.ts";
-import { addConnectionOptions, duration, whole } from "./shared.ts";
+import { addConnectionOptions, duration, whole } from "./common-options.ts";
 
 export interface ShowOptions extends ConnectOptions {
   readonly json?: boolean;

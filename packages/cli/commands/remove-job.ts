@@ -2,7 +2,7 @@ import { createCronOver } from "@holdfast/sdk/cron";
 import type { Command } from "commander";
 import { type ConnectOptions, connected } from "../connect.ts";
 import { print, printable } from "../output/text.ts";
-import { addConnectionOptions } from "./shared.ts";
+import { addConnectionOptions } from "./common-options.ts";
 
 const EXAMPLES = `
 Deletes the job's history. Past occurrences are still stored, so duplicates are still skipped. If the job runs again,

@@ -9,7 +9,7 @@ import { EXIT, Failure } from "../failure.ts";
 import { printMessage } from "../output/text.ts";
 import { useProxy } from "../proxy.ts";
 import { checkRedisUrl } from "../tcp-store.ts";
-import { addConnectionOptions, whole } from "./shared.ts";
+import { addConnectionOptions, whole } from "./common-options.ts";
 
 interface ServeOptions extends ConnectOptions {
   readonly port?: number;

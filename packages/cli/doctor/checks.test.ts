@@ -6,8 +6,8 @@ import { scriptLimit } from "./checks/limits.ts";
 import { replicas } from "./checks/nodes.ts";
 import { connection, eviction } from "./checks/server.ts";
 import { type Answer, type Database, NoAnswer } from "./database.ts";
-import { examine } from "./examine.ts";
 import { type Check, type Context, classifyRefusal } from "./finding.ts";
+import { examine } from "./run-checks.ts";
 
 /** A mock database for servers that the tests can't start. */
 function server(host: string, answer: (command: readonly string[]) => Answer | undefined): Database {

@@ -1,6 +1,6 @@
 import { table } from "../output/text.ts";
 import type { Database } from "./database.ts";
-import type { Examination } from "./examine.ts";
+import type { Examination } from "./run-checks.ts";
 
 /** The `--json` output. Like the text report, it's safe to post in an issue. */
 export type Report = ReturnType<typeof createReport>;

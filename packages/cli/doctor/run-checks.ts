@@ -2,7 +2,7 @@ import { HoldfastError } from "@holdfast/sdk";
 import { abortAfter } from "../background.ts";
 import { type Database, NoAnswer, ServerRefused } from "./database.ts";
 import { type Check, type Context, classifyRefusal, type Finding } from "./finding.ts";
-import { createWorkspace } from "./workspace.ts";
+import { createWorkspace } from "./temporary-keys.ts";
 
 export interface Examined extends Finding {
   readonly check: string;

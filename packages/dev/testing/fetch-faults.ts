@@ -1,5 +1,5 @@
 import type { Clock } from "@holdfast/sdk";
-import { disturb, type Wire } from "../gateway/execution/disturb.ts";
+import { disturb, type Wire } from "../gateway/execution/inject-fault.ts";
 
 /** Which requests a fault affects. */
 export interface FaultTarget {

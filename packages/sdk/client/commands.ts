@@ -9,8 +9,8 @@ import { MODE_CHECK_FENCE } from "../core/limits.ts";
 import type { RunOptions } from "../core/store/store.ts";
 import type { Attempts } from "./attempts.ts";
 import { extendAtAnyService, listAtAnyService } from "./legacy.ts";
-import type { Absence } from "./page/absence.ts";
-import type { StandIn } from "./page/stand-in.ts";
+import type { Absence } from "./page/pagehide-pause.ts";
+import type { StandIn } from "./page/worker-renewal.ts";
 import {
   acquireAllBody,
   acquireBody,

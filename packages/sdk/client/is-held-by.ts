@@ -1,6 +1,6 @@
-import { checkKnown } from "../core/check.ts";
 import { invalid } from "../core/errors.ts";
 import { checkName } from "../core/names.ts";
+import { checkKnown } from "../core/validate.ts";
 import type { Client } from "./client.ts";
 import { clientInternals } from "./internals.ts";
 import type { InspectionBody } from "./transport/bodies.ts";

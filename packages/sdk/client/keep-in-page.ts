@@ -1,9 +1,9 @@
-import { checkKnown } from "../core/check.ts";
 import { invalid } from "../core/errors.ts";
 import type { Lease } from "../core/index.ts";
 import { outermost } from "../core/lease/nested.ts";
 import { releaseLater } from "../core/lease/release.ts";
 import { MAX_WAIT_MS } from "../core/limits.ts";
+import { checkKnown } from "../core/validate.ts";
 import { checkIdleOptions, type IdleOptions, whenIdle } from "./page/idle.ts";
 
 /**

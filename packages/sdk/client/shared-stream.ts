@@ -1,6 +1,6 @@
 import { onAbort } from "../core/abort.ts";
 import type { ListenEvents } from "../core/store/subscribe.ts";
-import type { OnEvent, ReadStream } from "./streams.ts";
+import type { OnEvent, ReadStream } from "./event-stream.ts";
 
 interface Use {
   readonly onEvent: OnEvent;

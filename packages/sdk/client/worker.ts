@@ -3,7 +3,7 @@ import type { Clock } from "../core/index.ts";
 import type { Open, OpenListener } from "./attempts.ts";
 import type { Client } from "./client.ts";
 import { clientInternals, type WatchedWorker } from "./internals.ts";
-import type { Absence } from "./page/absence.ts";
+import type { Absence } from "./page/pagehide-pause.ts";
 
 type FromWorker =
   /** The worker holds this Web Lock for as long as it runs. */

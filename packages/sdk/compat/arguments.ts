@@ -1,6 +1,6 @@
-import { checkMs } from "../core/check.ts";
 import { MAX_TIMER_MS } from "../core/clock.ts";
 import { invalid } from "../core/errors.ts";
+import { checkMs } from "../core/validate.ts";
 
 // The original libraries accept more inputs than Holdfast does, and existing code relies on that.
 

@@ -5,7 +5,6 @@ import {
   createContext,
   type LocksOptions,
 } from "./calls/context.ts";
-import { checkKnown, checkWhole } from "./check.ts";
 import { latchChannel } from "./commands/channels.ts";
 import type { Connection } from "./commands/connection.ts";
 import { lockCommands } from "./commands/lock-scripts.ts";
@@ -36,8 +35,9 @@ import { type AdoptOptions, adopt } from "./lease/adopt.ts";
 import type { Lease } from "./lease/lease.ts";
 import { type AcquireOptions, parseOptions } from "./lease/options.ts";
 import { checkName } from "./names.ts";
-import { WakeUps } from "./queue/wake-ups.ts";
+import { WakeUps } from "./queue/wake-up-stream.ts";
 import { perRequest } from "./request-scope.ts";
+import { checkKnown, checkWhole } from "./validate.ts";
 
 /** A client for all kinds of named locks. Arguments are validated before any request is sent. */
 export interface Locks extends Mutexes {

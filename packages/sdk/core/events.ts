@@ -1,5 +1,5 @@
 import type { LossReason } from "./errors.ts";
-import type { LeaseMode, ReleaseOutcome } from "./values.ts";
+import type { LeaseMode, ReleaseOutcome } from "./types.ts";
 
 /** The type of request an event refers to. */
 export type Verb = "acquire" | "extend" | "release" | "inspect" | "latch";

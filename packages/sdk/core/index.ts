@@ -1,5 +1,5 @@
-export type { LockVerbs } from "./calls/calls.ts";
 export type { LocksOptions } from "./calls/context.ts";
+export type { LockVerbs } from "./calls/lock-methods.ts";
 export { type Clock, systemClock } from "./clock.ts";
 export type { RedisCommand } from "./commands/reply-types.ts";
 export type { LockKind } from "./commands/target.ts";
@@ -77,4 +77,4 @@ export type { RestStoreOptions } from "./store/rest-store.ts";
 export { restStore } from "./store/rest-store.ts";
 export type { RetryPolicy } from "./store/retry-options.ts";
 export type { Reply, RetryInfo, RunOptions, Script, Store, Subscription } from "./store/store.ts";
-export type { Json, LeaseMode, ReleaseOutcome } from "./values.ts";
+export type { Json, LeaseMode, ReleaseOutcome } from "./types.ts";

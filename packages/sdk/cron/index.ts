@@ -7,7 +7,6 @@ export {
   type OnceRun,
 } from "../once/index.ts";
 export type { Attempt, Backoff } from "../runs/attempt/plan.ts";
-export { TASK_LIMITS } from "../runs/check.ts";
 export type { Closable } from "../runs/closing.ts";
 export { taskLock } from "../runs/commands/keys.ts";
 export type {
@@ -33,11 +32,12 @@ export type {
   CronEventListener,
   RunEvent,
 } from "../runs/context.ts";
+export { TASK_LIMITS } from "../runs/validate.ts";
 export { reopenTask } from "./commands/job-commands.ts";
 export { storeCommands } from "./commands/store-commands.ts";
 export { type Cron, createCron, createCronOver } from "./cron.ts";
 export type { CronOptions } from "./job/context.ts";
-export type { Run } from "./job/deliver.ts";
+export type { Run } from "./job/handle-delivery.ts";
 export type { CronRunOptions } from "./job/options.ts";
 export type { Outcome } from "./job/outcome.ts";
 export type { ScheduleDialect } from "./schedule/expression.ts";

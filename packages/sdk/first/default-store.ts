@@ -1,6 +1,6 @@
 import { processEnv } from "../core/platform.ts";
+import { findDatabase, readNamespace } from "../core/store/env-vars.ts";
 import type { Store } from "../core/store/store.ts";
-import { findDatabase, readNamespace } from "../core/store/variables.ts";
 
 let latest: { readonly env: object; readonly settings: string; readonly store: Store } | undefined;
 

@@ -1,4 +1,3 @@
-import { checkKnown, checkMs, checkSignal } from "../core/check.ts";
 import { randomToken } from "../core/commands/target.ts";
 import { invalid } from "../core/errors.ts";
 import { MIN_TTL_MS } from "../core/limits.ts";
@@ -6,9 +5,10 @@ import { checkKeepsValues } from "../core/store/adapters.ts";
 import { chooseNamespace } from "../core/store/namespace.ts";
 import { defaultClock } from "../core/store/shared-clock.ts";
 import { chooseStore, STORE_OPTION, type StoreOption } from "../core/store/store-option.ts";
+import { checkKnown, checkMs, checkSignal } from "../core/validate.ts";
 import { warnOnce } from "../core/warn.ts";
 import { findMissingValues } from "../once/missing-value.ts";
-import { checkText, TASK_LIMITS } from "../runs/check.ts";
+import { checkText, TASK_LIMITS } from "../runs/validate.ts";
 import { firstCommand } from "./commands/first-command.ts";
 import { reuseDefaultStore } from "./default-store.ts";
 

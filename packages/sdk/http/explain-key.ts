@@ -2,8 +2,8 @@ import { inspectKey, type KeyReport, STATE_DESCRIPTIONS } from "../once/admin.ts
 import type { CronCommands, TaskRecord } from "../runs/commands/task-commands.ts";
 import { isResponse } from "../runs/results/response-rule.ts";
 import { decodeResult } from "../runs/results/result.ts";
-import { mayBeRequestKey, type Outline, outlineOf } from "./outline.ts";
 import { Problem } from "./problem.ts";
+import { mayBeRequestKey, type Outline, outlineOf } from "./response-summary.ts";
 import { replay, type StoredResponse, TOO_LARGE } from "./stored-response.ts";
 
 // Describes a key for the CLI and dashboard. The key's `once` state isn't enough, because `once` reports success as

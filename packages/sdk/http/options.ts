@@ -1,8 +1,8 @@
-import { checkFlag, checkKnown, checkWhole } from "../core/check.ts";
 import { invalid } from "../core/errors.ts";
 import { parseUrl } from "../core/parse-url.ts";
+import { checkFlag, checkKnown, checkWhole } from "../core/validate.ts";
 import { type OnceCall, type OnceOptions, parseOnce } from "../once/options.ts";
-import { checkFunction } from "../runs/check.ts";
+import { checkFunction } from "../runs/validate.ts";
 import type { ConnectionOptions } from "./connection.ts";
 import { isFinal, type StoreRules } from "./remember.ts";
 import type { BodyLimits } from "./request.ts";

@@ -1,6 +1,6 @@
-import { checkMs } from "../core/check.ts";
 import { raceTimeout, sleep, systemClock } from "../core/clock.ts";
 import { DAY_MS } from "../core/limits.ts";
+import { checkMs } from "../core/validate.ts";
 import { Problem } from "./problem.ts";
 
 /** @throws HoldfastError `invalid-argument`. */

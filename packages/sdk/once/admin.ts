@@ -1,8 +1,8 @@
 import { hasCode } from "../core/errors.ts";
 import type { RunOptions } from "../core/store/store.ts";
-import { TASK_LIMITS } from "../runs/check.ts";
 import { taskLock } from "../runs/commands/keys.ts";
 import type { CronCommands, ForgetAsk, TaskRecord } from "../runs/commands/task-commands.ts";
+import { TASK_LIMITS } from "../runs/validate.ts";
 import { stateOf } from "./key-state.ts";
 import type { OnceState } from "./outcome.ts";
 

@@ -2,7 +2,7 @@ import { elapsedMs, instant } from "../core/clock.ts";
 import { randomToken } from "../core/commands/target.ts";
 import type { Lease } from "../core/index.ts";
 import { releaseAfterWork } from "../core/lease/held-lease.ts";
-import { beginWithAcquire, finishWithRelease } from "../runs/attempt/combined.ts";
+import { beginWithAcquire, finishWithRelease } from "../runs/attempt/combined-requests.ts";
 import { type Finish, finishCommand } from "../runs/attempt/record.ts";
 import { startRetryWindow } from "../runs/attempt/retry-window.ts";
 import { unknownStateError } from "../runs/attempt/start.ts";

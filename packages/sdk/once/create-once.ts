@@ -1,6 +1,6 @@
 import { invalid } from "../core/errors.ts";
 import { runCall } from "../runs/attempt/call.ts";
-import { combinedDatabase } from "../runs/attempt/combined.ts";
+import { combinedDatabase } from "../runs/attempt/combined-requests.ts";
 import type { Closable } from "../runs/closing.ts";
 import {
   backendContext,
@@ -16,7 +16,7 @@ import { keyCommands } from "./commands/key-commands.ts";
 import { onceCommands } from "./commands/once-commands.ts";
 import { type OnceCall, type OncePlan, parseOnce, type SkippingOnceOptions } from "./options.ts";
 import type { OnceOutcome, OnceRun, OnceSkipped, OnceState } from "./outcome.ts";
-import { type ForgetOptions, forget, peek } from "./records.ts";
+import { type ForgetOptions, forget, peek } from "./peek-and-forget.ts";
 import { SEPARATE_REQUESTS_PER_TRY, startSeparately } from "./separate-requests.ts";
 import { createWaits } from "./wait.ts";
 

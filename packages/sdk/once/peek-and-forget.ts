@@ -1,11 +1,11 @@
-import { checkKnown } from "../core/check.ts";
 import { randomToken } from "../core/commands/target.ts";
 import { HoldfastError, invalid, withLock } from "../core/errors.ts";
-import { checkFunction } from "../runs/check.ts";
+import { checkKnown } from "../core/validate.ts";
 import { taskLock } from "../runs/commands/keys.ts";
 import type { OnceDetails, TaskRecord } from "../runs/commands/task-commands.ts";
 import type { TaskContext } from "../runs/context.ts";
 import { toThrownAnswer } from "../runs/results/thrown-success.ts";
+import { checkFunction } from "../runs/validate.ts";
 import type { Succeeded } from "./commands/once-commands.ts";
 import { recreateFailure } from "./failure.ts";
 import { stateOf } from "./key-state.ts";

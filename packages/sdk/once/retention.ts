@@ -1,6 +1,6 @@
-import { checkMs } from "../core/check.ts";
 import { HoldfastError } from "../core/errors.ts";
-import { DAY_MS, MINUTE_MS, TASK_LIMITS } from "../runs/check.ts";
+import { checkMs } from "../core/validate.ts";
+import { DAY_MS, MINUTE_MS, TASK_LIMITS } from "../runs/validate.ts";
 
 export interface Retention {
   readonly keepForMs: number;

@@ -7,12 +7,12 @@ import {
   type StartRejection,
   unknownStateError,
 } from "../runs/attempt/start.ts";
-import { fingerprintsDiffer } from "../runs/check.ts";
 import type { TaskRecord } from "../runs/commands/task-commands.ts";
 import type { TaskContext } from "../runs/context.ts";
+import { fingerprintsDiffer } from "../runs/validate.ts";
 import type { Failed, Succeeded } from "./commands/once-commands.ts";
 import type { OncePlan } from "./options.ts";
-import { asSucceeded } from "./records.ts";
+import { asSucceeded } from "./peek-and-forget.ts";
 import type { Start, TryStart } from "./requests.ts";
 
 /** Maximum requests per try: check the key, read the record, and acquire. */

@@ -1,7 +1,7 @@
 import { type Clock, elapsedMs, instant, raceTimeout, randomFraction, sleep } from "../core/clock.ts";
 import { randomToken } from "../core/commands/target.ts";
 import { LockTimeoutError } from "../core/index.ts";
-import { WakeUps } from "../core/queue/wake-ups.ts";
+import { WakeUps } from "../core/queue/wake-up-stream.ts";
 import { perRequest } from "../core/request-scope.ts";
 import type { Subscribe } from "../core/store/store.ts";
 import { onceChannel } from "../runs/commands/keys.ts";

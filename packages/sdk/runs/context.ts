@@ -1,5 +1,4 @@
 import { createBackground } from "../core/background.ts";
-import { checkKnown } from "../core/check.ts";
 import { checkClock } from "../core/clock.ts";
 import { invalid } from "../core/errors.ts";
 import { type Emit, emitter, notify } from "../core/events.ts";
@@ -9,10 +8,11 @@ import { checkKeepsValues } from "../core/store/adapters.ts";
 import { chooseNamespace, type Namespace } from "../core/store/namespace.ts";
 import { defaultClock } from "../core/store/shared-clock.ts";
 import { chooseStore, STORE_OPTION, type StoreOption } from "../core/store/store-option.ts";
-import { checkFunction, checkText, TASK_LIMITS } from "./check.ts";
+import { checkKnown } from "../core/validate.ts";
 import { awaitedOnClose, type Closable, createOpenRuns, type OpenRuns } from "./closing.ts";
 import type { CronCommands, SkipReason, Task, TaskCommands } from "./commands/task-commands.ts";
 import { type InspectsLocks, inspectLocks, type LockState } from "./commands/task-reader.ts";
+import { checkFunction, checkText, TASK_LIMITS } from "./validate.ts";
 
 /** An event about this client's runs. Durations are in milliseconds. Events never contain results or secrets. */
 export type RunEvent =

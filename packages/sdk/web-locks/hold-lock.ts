@@ -1,8 +1,8 @@
 import { guardSignal } from "../core/abort.ts";
 import { raceTimeout } from "../core/clock.ts";
 import { type Lease, systemClock } from "../core/index.ts";
-import { beginWork } from "../core/lease/begin-work.ts";
 import { keepAlive } from "../core/lease/held-lease.ts";
+import { beginWork } from "../core/lease/start-callback.ts";
 import type { RequestArguments } from "./arguments.ts";
 import type { Contender, ManagerQueue, Settle } from "./task-queue.ts";
 import type { Lock, LockMode } from "./types.ts";

@@ -1,6 +1,6 @@
 import { z } from "@hono/zod-openapi";
-import { SCOPES } from "./plain.ts";
-import { duration, keyCursor, lockName, moment, prefix, since, ttlMs } from "./values.ts";
+import { duration, keyCursor, lockName, moment, prefix, since, ttlMs } from "./common-schemas.ts";
+import { SCOPES } from "./shared-types.ts";
 
 /** Schema for an API key or token permission. */
 export const scope = z.enum(SCOPES);

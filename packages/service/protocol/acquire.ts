@@ -12,7 +12,7 @@ import {
   ttlMs,
   waitedMs,
   within,
-} from "./values.ts";
+} from "./common-schemas.ts";
 
 /** Schema for a client's notification channel: `wake:` plus 22 random base64url characters chosen by the client. */
 export const wakeChannel = z

@@ -1,8 +1,19 @@
 import { z } from "@hono/zod-openapi";
+import {
+  duration,
+  fence,
+  hash,
+  holderQuery,
+  kind,
+  lockName,
+  mode,
+  moment,
+  prefix,
+  since,
+} from "./common-schemas.ts";
+import { freshness, lockRow } from "./inspect.ts";
 import { jobState } from "./jobs.ts";
-import { freshness, lockRow } from "./looking.ts";
-import { EVENT_TYPES, type LockEventBody } from "./plain.ts";
-import { duration, fence, hash, holderQuery, kind, lockName, mode, moment, prefix, since } from "./values.ts";
+import { EVENT_TYPES, type LockEventBody } from "./shared-types.ts";
 
 /** Schema for a lock history event. The history only covers requests through this service. */
 export const lockEvent = z

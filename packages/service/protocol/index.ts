@@ -1,9 +1,9 @@
 export { createKeyBody, keyInfo, me, scope, tenant } from "./accounts.ts";
-export { acquireAllBody, acquireBody } from "./acquiring.ts";
+export { acquireAllBody, acquireBody } from "./acquire.ts";
+export { LIMITS, lockName, prefix, token } from "./common-schemas.ts";
 export { lockEvent } from "./history.ts";
-export type { FieldError, LockEventBody, ProblemBody, ProblemCode, Scope } from "./plain.ts";
-export { PROBLEMS } from "./plain.ts";
+export { problem } from "./routes/helpers.ts";
 export { routes, scopeOf } from "./routes/index.ts";
-export { problem } from "./routes/parts.ts";
+export type { FieldError, LockEventBody, ProblemBody, ProblemCode, Scope } from "./shared-types.ts";
+export { PROBLEMS } from "./shared-types.ts";
 export type * from "./types.ts";
-export { LIMITS, lockName, prefix, token } from "./values.ts";

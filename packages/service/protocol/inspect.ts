@@ -14,7 +14,7 @@ import {
   token,
   user,
   within,
-} from "./values.ts";
+} from "./common-schemas.ts";
 
 /**
  * Sort and filter parameters. Setting any of them makes the service examine all locks, and the results can be a few

@@ -1,7 +1,7 @@
 import { TASK_LIMITS as LIMITS } from "@holdfast/sdk/cron";
 import { z } from "@hono/zod-openapi";
+import { duration, fence, jobCursor, metadata, moment, within } from "./common-schemas.ts";
 import { job, now } from "./tasks.ts";
-import { duration, fence, jobCursor, metadata, moment, within } from "./values.ts";
 
 const run = z
   .object({

@@ -13,7 +13,7 @@ import {
   ttlMs,
   waitedMs,
   within,
-} from "./values.ts";
+} from "./common-schemas.ts";
 
 /** After a notification grants a lease, the holder's next request tells the service how long it waited. */
 const woken = {

@@ -1,6 +1,6 @@
 import { TASK_LIMITS as LIMITS } from "@holdfast/sdk/cron";
 import { z } from "@hono/zod-openapi";
-import { duration, metadata, moment, token, within } from "./values.ts";
+import { duration, metadata, moment, token, within } from "./common-schemas.ts";
 
 /** Request bodies for the `holdfast/cron` commands, covering job occurrences and `once` keys. */
 

@@ -1,12 +1,12 @@
 import type { z } from "@hono/zod-openapi";
 import type * as accounts from "./accounts.ts";
-import type * as acquiring from "./acquiring.ts";
+import type * as acquiring from "./acquire.ts";
 import type * as history from "./history.ts";
-import type * as holding from "./holding.ts";
+import type * as looking from "./inspect.ts";
 import type * as jobs from "./jobs.ts";
-import type * as looking from "./looking.ts";
+import type * as holding from "./leases.ts";
 import type * as tasks from "./tasks.ts";
-import type * as watching from "./watching.ts";
+import type * as watching from "./watch.ts";
 
 /** Request types are schema inputs, and response types are schema outputs. */
 

@@ -1,6 +1,6 @@
 import { z } from "@hono/zod-openapi";
-import { wakeChannel } from "./acquiring.ts";
-import { fence, hash, lockName, metadata, moment, user } from "./values.ts";
+import { wakeChannel } from "./acquire.ts";
+import { fence, hash, lockName, metadata, moment, user } from "./common-schemas.ts";
 
 const names = z
   .array(lockName)

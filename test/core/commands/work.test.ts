@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { supportsWork, tryAcquireWith } from "../../../packages/sdk/core/calls/work.ts";
-import { workScripts } from "../../../packages/sdk/core/commands/work.ts";
+import { supportsWork, tryAcquireWith } from "../../../packages/sdk/core/calls/piggyback.ts";
+import { workScripts } from "../../../packages/sdk/core/commands/piggyback.ts";
 import { createLocks, quorumStore, restStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { manualClock } from "../../../packages/dev/testing/index.ts";
 import { instant, sleep } from "../../../packages/sdk/core/clock.ts";
 import { createServerClock } from "../../../packages/sdk/core/queue/server-clock.ts";
-import { WakeUps } from "../../../packages/sdk/core/queue/wake-ups.ts";
+import { WakeUps } from "../../../packages/sdk/core/queue/wake-up-stream.ts";
 
 // test/properties/wake-up-messages.test.ts checks deadlines under arbitrary delays and clock faults.
 

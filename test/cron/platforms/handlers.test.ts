@@ -7,7 +7,7 @@ import {
   fromVercel,
   vercelCron,
 } from "../../../packages/sdk/cron/platforms/index.ts";
-import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/check.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/validate.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 import { cronClient, fails } from "../client.ts";
 import { goTo } from "../schedule/time.ts";

@@ -1,4 +1,4 @@
-import { MINUTE_MS } from "../../../packages/sdk/runs/check.ts";
+import { MINUTE_MS } from "../../../packages/sdk/runs/validate.ts";
 
 // For tests under virtual time.
 

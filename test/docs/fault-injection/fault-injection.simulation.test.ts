@@ -1,6 +1,6 @@
 import { format } from "node:util";
 import { afterEach, describe, expect, it, onTestFailed, vi } from "vitest";
-import { DAY_MS } from "../../../packages/sdk/runs/check.ts";
+import { DAY_MS } from "../../../packages/sdk/runs/validate.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "../../support/fixture.ts";
 import { listPages } from "../../support/pages.ts";
 import { Caller, SECRET, scheduledAt } from "./callers.ts";

@@ -1,4 +1,4 @@
-import { DAY_MS } from "../../../packages/sdk/runs/check.ts";
+import { DAY_MS } from "../../../packages/sdk/runs/validate.ts";
 import { TOKEN } from "../../support/fixture.ts";
 import {
   action,

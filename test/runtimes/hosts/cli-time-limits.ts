@@ -2,8 +2,8 @@ import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { wakeUps } from "../../../packages/cli/doctor/checks/wake-ups.ts";
 import type { Database } from "../../../packages/cli/doctor/database.ts";
-import { examine } from "../../../packages/cli/doctor/examine.ts";
 import type { Check } from "../../../packages/cli/doctor/finding.ts";
+import { examine } from "../../../packages/cli/doctor/run-checks.ts";
 import { tcpStore } from "../../../packages/cli/tcp-store.ts";
 
 // Prints how each CLI timeout stops a hung operation during garbage collection. Requires `--expose-gc`.

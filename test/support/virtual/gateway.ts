@@ -1,5 +1,5 @@
-import { disturb } from "../../../packages/dev/gateway/execution/disturb.ts";
 import { type FaultRequest, Faults } from "../../../packages/dev/gateway/execution/faults.ts";
+import { disturb } from "../../../packages/dev/gateway/execution/inject-fault.ts";
 import type { Gateway } from "../../../packages/dev/gateway/index.ts";
 import { fetchWire } from "../../../packages/dev/testing/fetch-faults.ts";
 import { type ReadRequest, readRequest } from "../../../packages/dev/testing/fetch-request.ts";

@@ -3,7 +3,7 @@ import { LockStore } from "../../../packages/sdk/client/react/lock-store.ts";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { cloudflareCron } from "../../../packages/sdk/cron/platforms/index.ts";
-import { HOUR_MS, MINUTE_MS, TASK_LIMITS } from "../../../packages/sdk/runs/check.ts";
+import { HOUR_MS, MINUTE_MS, TASK_LIMITS } from "../../../packages/sdk/runs/validate.ts";
 import { lockService } from "../../../packages/service/server/index.ts";
 import { ISSUER, signToken } from "../../../test/client/users.ts";
 import { scaled, sleep, type Usage, withMeter } from "./meter.ts";

@@ -27,7 +27,7 @@ const fields = (reply: Reply | undefined): Map<string, Reply> => {
 };
 
 /**
- * Encodes a key specification as seven comma-separated values, which the Lua function `undeclared` in `prologue.ts`
+ * Encodes a key specification as seven comma-separated values, which the Lua function `undeclared` in `script-prologue.ts`
  * reads. The first three say where the keys start: at an index or after a keyword. The other four say which arguments
  * are keys: a range, or a count given in an argument. Returns an empty array for other kinds of specifications.
  */

@@ -3,7 +3,7 @@ import type { CommandRunner } from "../engine/connection.ts";
 import type { CommandEngine } from "../engine/engine.ts";
 import type { TokenAccess } from "../options.ts";
 import type { Reply } from "../reply.ts";
-import { type FindScriptFault, ScriptDisturber } from "../scripts/disturber.ts";
+import { type FindScriptFault, ScriptDisturber } from "../scripts/fault-injector.ts";
 import { KeyLocking, type KeyLockingOptions, type Prepared } from "../scripts/key-locking.ts";
 
 /** Redis's full NOSCRIPT error. Valkey omits "Please use EVAL.", but clients compare the whole message. */

@@ -1,5 +1,5 @@
-import type { ScriptRun } from "../scripts/disturbed.ts";
-import type { FindScriptFault } from "../scripts/disturber.ts";
+import type { FindScriptFault } from "../scripts/fault-injector.ts";
+import type { ScriptRun } from "../scripts/fault-wrapper.ts";
 
 const ACTIONS = [
   "drop-reply",

@@ -2,8 +2,8 @@ import { randomUUID } from "node:crypto";
 import type { RequestListener } from "node:http";
 import { setTimeout as delay, setImmediate as nextTurn } from "node:timers/promises";
 import { EngineUnavailableError } from "../engine/connection.ts";
-import { disturb } from "../execution/disturb.ts";
 import type { Fault } from "../execution/faults.ts";
+import { disturb } from "../execution/inject-fault.ts";
 import { type Answer, answerOf, errorBody, JSON_TYPE, type ReplyForm } from "../reply.ts";
 import { readBody, readCommands, readTarget } from "./body.ts";
 import {

@@ -1,8 +1,8 @@
 import { PassThrough } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
 import { ErrorReply } from "../engine/connection.ts";
-import { disturb } from "../execution/disturb.ts";
 import type { FaultRequest } from "../execution/faults.ts";
+import { disturb } from "../execution/inject-fault.ts";
 import type { Answer, Reply } from "../reply.ts";
 import { decodeSegment } from "./body.ts";
 import { type AdmittedCall, httpWire, type Parts, READABLE } from "./context.ts";

@@ -1,7 +1,7 @@
 import type { Command } from "../engine/commands.ts";
 import type { Argument, CommandRunner } from "../engine/connection.ts";
 import type { CommandEngine } from "../engine/engine.ts";
-import { type Disturbance, disturbed, readOutcome, type ScriptOutcome } from "./disturbed.ts";
+import { type Disturbance, disturbed, readOutcome, type ScriptOutcome } from "./fault-wrapper.ts";
 import { type Prepared, remember, sha1 } from "./key-locking.ts";
 
 interface ScriptFault extends Disturbance {

@@ -1,5 +1,5 @@
 import type { Argument } from "../engine/connection.ts";
-import { oneLine, rewritten, SEALED } from "./prologue.ts";
+import { oneLine, rewritten, SEALED } from "./script-prologue.ts";
 
 /** How far a script ran. */
 export interface ScriptRun {

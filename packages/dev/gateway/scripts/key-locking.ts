@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { type Command, type CommandTable, word } from "../engine/commands.ts";
 import type { Argument } from "../engine/connection.ts";
 import type { Reply } from "../reply.ts";
-import { type KeyCheck, keyCheck, rewritten } from "./prologue.ts";
+import { type KeyCheck, keyCheck, rewritten } from "./script-prologue.ts";
 
 /** Maximum number of cached digests. After eviction, the client gets NOSCRIPT and resends the source. */
 const REMEMBERED = 10_000;

@@ -8,9 +8,9 @@ import {
   namesContract,
   type StoreContract,
 } from "./clients.ts";
+import { readWriteContract, semaphoreContract, severalContract } from "./lock-kinds.ts";
 import { mutexContract } from "./mutex.ts";
-import { repeatedContract, repliesContract } from "./repeated.ts";
-import { readWriteContract, semaphoreContract, severalContract } from "./sharing.ts";
+import { repeatedContract, repliesContract } from "./retries-and-replies.ts";
 import { waitingContract, wakeUpContract } from "./waiting.ts";
 
 export type { StoreContract } from "./clients.ts";

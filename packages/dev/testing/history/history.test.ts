@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { HistoryEvent } from "./events.ts";
 import { formatHistory } from "./format-history.ts";
 import { Intervals } from "./intervals.ts";
-import { a1, b1, c1, end, fault, of, quiet, server, verdict } from "./test-support/hand-made.ts";
+import { a1, b1, c1, end, fault, of, quiet, server, verdict } from "./test-support/event-builders.ts";
 
 const moment = fc.integer({ min: 0, max: 30 });
 const span = fc.tuple(moment, moment).map(([a, b]) => ({ at: Math.min(a, b), until: Math.max(a, b) }));

@@ -10,7 +10,7 @@ import type {
 } from "./events.ts";
 import { countWhile, FaultIndex } from "./intervals.ts";
 import { bounded, createRecord, findFence, type Noted, type OperationRecord } from "./operation-record.ts";
-import { readServed, type Served } from "./served.ts";
+import { readServed, type Served } from "./server-holds.ts";
 
 export interface History {
   readonly events: readonly HistoryEvent[];

@@ -1,6 +1,3 @@
-export { engines, type RunningEngine, realRedis, type TestEngine } from "./engines.ts";
-export { redisServerPath } from "./redis-process.ts";
-export { type RedisServer, type RedisServerOptions, startRedisServer } from "./redis-server.ts";
 export {
   type RedisCluster,
   type RedisClusterOptions,
@@ -8,4 +5,7 @@ export {
   type ReplicatedRedisOptions,
   startRedisCluster,
   startReplicatedRedis,
-} from "./several-servers.ts";
+} from "./cluster-and-replicas.ts";
+export { engines, type RunningEngine, realRedis, type TestEngine } from "./engines.ts";
+export { redisServerPath } from "./redis-process.ts";
+export { type RedisServer, type RedisServerOptions, startRedisServer } from "./redis-server.ts";

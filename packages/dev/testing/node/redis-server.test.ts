@@ -6,10 +6,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { isAlive } from "../../gateway/test-client.ts";
+import { startRedisCluster, startReplicatedRedis } from "./cluster-and-replicas.ts";
 import { realRedis } from "./engines.ts";
 import { engines, type RedisServer, redisServerPath, startRedisServer } from "./index.ts";
 import { exchange } from "./redis-process.ts";
-import { startRedisCluster, startReplicatedRedis } from "./several-servers.ts";
 
 const servers: RedisServer[] = [];
 

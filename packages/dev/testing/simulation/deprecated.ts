@@ -3,8 +3,8 @@ import type { Argument } from "../../gateway/engine/connection.ts";
 import { readCommands, readTarget } from "../../gateway/http/body.ts";
 import { RequestProblem } from "../../gateway/http/request-problem.ts";
 import { answerOf, errorBody, type Reply } from "../../gateway/reply.ts";
-import { disturbed, readOutcome } from "../../gateway/scripts/disturbed.ts";
-import type { FindScriptFault } from "../../gateway/scripts/disturber.ts";
+import type { FindScriptFault } from "../../gateway/scripts/fault-injector.ts";
+import { disturbed, readOutcome } from "../../gateway/scripts/fault-wrapper.ts";
 import { KeyLocking, sha1 } from "../../gateway/scripts/key-locking.ts";
 import type { ReadRequest } from "../fetch-request.ts";
 

@@ -1,5 +1,5 @@
 import type { Random } from "../random.ts";
-import type { StruckClient } from "./disasters.ts";
+import type { StruckClient } from "./fault-plan.ts";
 import type { Injector, PlatformFault } from "./faults.ts";
 
 /** Where a client runs: a standalone process, a deployed Cloudflare Worker, or AWS Lambda. */

@@ -1,4 +1,4 @@
-import type { Scene } from "./disasters.ts";
+import type { Scene } from "./fault-plan.ts";
 import type { SimulatedServer } from "./server.ts";
 
 export interface Node {

@@ -3,7 +3,7 @@ import { Executor, readServerFacts } from "../../gateway/execution/executor.ts";
 import { readCommands, readTarget } from "../../gateway/http/body.ts";
 import { RequestProblem } from "../../gateway/http/request-problem.ts";
 import { answerOf, errorBody, plainValue, type Reply } from "../../gateway/reply.ts";
-import type { FindScriptFault } from "../../gateway/scripts/disturber.ts";
+import type { FindScriptFault } from "../../gateway/scripts/fault-injector.ts";
 import type { ReadRequest } from "../fetch-request.ts";
 import { type CarriedOut, createCarryOut } from "./deprecated.ts";
 import { bootValkey, type ServerReply, type Valkey, type ValkeyConnection } from "./valkey.ts";

@@ -1,11 +1,11 @@
 import type { Clock } from "@holdfast/sdk";
 import { createRandom, type Random } from "../random.ts";
-import { planDisasters, type StruckClient } from "./disasters.ts";
+import { planDisasters, type StruckClient } from "./fault-plan.ts";
 import { createInjector, FAULT_KINDS, type FaultKind, type InjectedFault } from "./faults.ts";
 import { createMachine, MAX_DRIFT, type Machine } from "./machine.ts";
 import { createNetwork, type Network } from "./network.ts";
-import { type Node, planNodeDisasters } from "./node-disasters.ts";
 import { createPause, type Platform } from "./platforms.ts";
+import { type Node, planNodeDisasters } from "./quorum-fault-plan.ts";
 import { type SimulatedServer, startServer } from "./server.ts";
 import { createVirtualTime, type VirtualTime } from "./virtual-time.ts";
 

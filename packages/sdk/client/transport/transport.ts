@@ -1,6 +1,6 @@
 import { raceTimeout } from "../../core/clock.ts";
 import { hasCode, invalid } from "../../core/errors.ts";
-import { platformFetch } from "../../core/store/exchange.ts";
+import { platformFetch } from "../../core/store/http-request.ts";
 import {
   type Clock,
   exchange,

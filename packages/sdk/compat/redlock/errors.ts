@@ -1,5 +1,5 @@
 import { type ErrorCode, HoldfastError } from "../../core/errors.ts";
-import type { ExecutionStats } from "./holding.ts";
+import type { ExecutionStats } from "./held-lock.ts";
 
 export type Attempts = Promise<ExecutionStats>[];
 

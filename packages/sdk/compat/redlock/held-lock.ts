@@ -1,8 +1,8 @@
 import { abortWith, guardSignal } from "../../core/abort.ts";
 import type { Locks } from "../../core/create-locks.ts";
-import { beginWork } from "../../core/lease/begin-work.ts";
 import { keepAlive, releaseAfterWork } from "../../core/lease/held-lease.ts";
 import type { Lease } from "../../core/lease/lease.ts";
+import { beginWork } from "../../core/lease/start-callback.ts";
 import type { LockSource } from "../shared.ts";
 
 /** A client as passed to the constructor. */

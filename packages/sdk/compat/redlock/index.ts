@@ -7,12 +7,12 @@ import { nameOf } from "../arguments.ts";
 import { resolveLocks, tryThenWait } from "../shared.ts";
 import { ErrorEmitter } from "./emitter.ts";
 import { type Attempts, ExecutionError, lostVoteError, ResourceLockedError } from "./errors.ts";
-import { type Client, type ExecutionStats, Holding, type RedlockAbortSignal } from "./holding.ts";
+import { type Client, type ExecutionStats, Holding, type RedlockAbortSignal } from "./held-lock.ts";
 import { parseSettings, retryPauseMs, type Settings, totalWaitMs } from "./settings.ts";
 import { collectVotes, countMajority, type Vote } from "./vote.ts";
 
 export type { LockSource, RestEndpoint, UpstashRedisClient } from "../shared.ts";
-export type { Client, ClientExecutionResult, ExecutionStats, RedlockAbortSignal } from "./holding.ts";
+export type { Client, ClientExecutionResult, ExecutionStats, RedlockAbortSignal } from "./held-lock.ts";
 export type { Settings } from "./settings.ts";
 export { ExecutionError, Redlock as default, ResourceLockedError };
 

@@ -1,5 +1,5 @@
-import { checkKnown } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
+import { checkKnown } from "../../core/validate.ts";
 import { checkAtLeast, checkDelay, retriesMs } from "../arguments.ts";
 
 /** Redlock settings, with the original's defaults. */

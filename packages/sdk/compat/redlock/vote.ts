@@ -1,6 +1,6 @@
 import { hasCode } from "../../core/errors.ts";
 import { ResourceLockedError } from "./errors.ts";
-import type { Client, ExecutionStats } from "./holding.ts";
+import type { Client, ExecutionStats } from "./held-lock.ts";
 
 export interface Vote {
   readonly won: boolean;

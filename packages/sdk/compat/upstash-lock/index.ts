@@ -1,10 +1,10 @@
-import { checkKnown, checkMs } from "../../core/check.ts";
 import { sleep, systemClock } from "../../core/clock.ts";
 import { hasCode, invalid } from "../../core/errors.ts";
 import { createMutexesFor, type Mutexes } from "../../core/kinds/mutexes.ts";
 import type { Lease } from "../../core/lease/lease.ts";
 import { DAY_MS, MIN_TTL_MS } from "../../core/limits.ts";
 import { checkName } from "../../core/names.ts";
+import { checkKnown, checkMs } from "../../core/validate.ts";
 import { checkAtLeast, checkDelay, nameOf, retriesMs } from "../arguments.ts";
 import { type LockSource, resolveLocks, tryThenWait } from "../shared.ts";
 

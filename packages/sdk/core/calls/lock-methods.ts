@@ -1,4 +1,3 @@
-import { checkObject } from "../check.ts";
 import type { Target } from "../commands/target.ts";
 import { invalid } from "../errors.ts";
 import type { Lease } from "../lease/lease.ts";
@@ -12,6 +11,7 @@ import {
   type TryAcquireOptions,
 } from "../lease/options.ts";
 import { acquire, tryAcquire } from "../queue/acquire.ts";
+import { checkObject } from "../validate.ts";
 import type { ClientContext } from "./context.ts";
 import { parseRelease, runToCompletion, runUnderLease } from "./run-under-lease.ts";
 

@@ -1,14 +1,19 @@
+import type {
+  AcquireArguments,
+  AcquiredWith,
+  ReleaseArguments,
+  ReleasedWith,
+} from "../commands/piggyback.ts";
 import { mutex } from "../commands/target.ts";
-import type { AcquireArguments, AcquiredWith, ReleaseArguments, ReleasedWith } from "../commands/work.ts";
 import { HoldfastError, invalid } from "../errors.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
 import { type ParsedOptions, parseOptions, type TryAcquireOptions } from "../lease/options.ts";
 import { tryAcquire } from "../queue/acquire.ts";
-import { type AcquireFn, acquireFromStore } from "./calls.ts";
 import type { ClientContext } from "./context.ts";
+import { type AcquireFn, acquireFromStore } from "./lock-methods.ts";
 
-// Acquires and releases mutexes with commands that piggyback extra work (see `commands/work.ts`). Used by `update` and
+// Acquires and releases mutexes with commands that piggyback extra work (see `commands/piggyback.ts`). Used by `update` and
 // `once`.
 
 export type AcquireWork<T> = (...acquire: AcquireArguments) => Promise<AcquiredWith<T>>;

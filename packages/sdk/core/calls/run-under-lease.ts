@@ -1,10 +1,10 @@
 import { WORKER_WAIT_UNTIL_HINT } from "../background.ts";
 import { invalid, restoreAbortReason } from "../errors.ts";
-import { beginWork } from "../lease/begin-work.ts";
 import { keepAlive, releaseAfterWork } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
 import { outermost } from "../lease/nested.ts";
 import { checkRelease, type ReleaseMode } from "../lease/options.ts";
+import { beginWork } from "../lease/start-callback.ts";
 import type { ClientContext } from "./context.ts";
 
 // Shared by the methods that take a callback: `request`, `update`, and `transaction`.

@@ -1,8 +1,8 @@
-import type { WritingCommands } from "../commands/work.ts";
+import type { WritingCommands } from "../commands/piggyback.ts";
 import { HoldfastError, hasCode, LockLostError, UnacknowledgedError, withLock } from "../errors.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
 import { requestFailed } from "../store/redact.ts";
-import { type ReleaseWork, releaseWith } from "./work.ts";
+import { type ReleaseWork, releaseWith } from "./piggyback.ts";
 
 // The client side of `lib/write-once.lua`, shared by `update` and `transaction`.
 

@@ -8,20 +8,6 @@ export {
 } from "../abort.ts";
 export {
   /** @deprecated Internal helper with no replacement. */
-  checkFlag,
-  /** @deprecated Internal helper with no replacement. */
-  checkKnown,
-  /** @deprecated Internal helper with no replacement. */
-  checkMetadata,
-  /** @deprecated Internal helper with no replacement. */
-  checkMs,
-  /** @deprecated Internal helper with no replacement. */
-  checkSignal,
-  /** @deprecated Internal helper with no replacement. */
-  checkWhole,
-} from "../check.ts";
-export {
-  /** @deprecated Internal helper with no replacement. */
   checkClock,
   /** @deprecated Internal helper with no replacement. */
   randomFraction as chance,
@@ -39,7 +25,7 @@ export {
   type CleanUpContext,
   /** @deprecated Internal helper with no replacement. */
   createCleanUp,
-} from "../lease/clean-up.ts";
+} from "../lease/cleanup.ts";
 export {
   /** @deprecated Internal helper with no replacement. */
   keepAlive,
@@ -59,7 +45,21 @@ export {
 export {
   /** @deprecated Internal helper with no replacement. */
   platformFetch,
-} from "../store/exchange.ts";
+} from "../store/http-request.ts";
+export {
+  /** @deprecated Internal helper with no replacement. */
+  checkFlag,
+  /** @deprecated Internal helper with no replacement. */
+  checkKnown,
+  /** @deprecated Internal helper with no replacement. */
+  checkMetadata,
+  /** @deprecated Internal helper with no replacement. */
+  checkMs,
+  /** @deprecated Internal helper with no replacement. */
+  checkSignal,
+  /** @deprecated Internal helper with no replacement. */
+  checkWhole,
+} from "../validate.ts";
 export type {
   /** @deprecated Use `AcquireMode`. */
   AcquireMode as Manner,

@@ -1,8 +1,8 @@
 import { HoldfastError } from "../errors.ts";
 import type { RunOptions, Store } from "../store/store.ts";
-import { isIntact, NOT_TEXT } from "./intact.ts";
 import { decodeInteger, list, malformedReplyError, text } from "./replies.ts";
 import { guardScript } from "./scripts.generated.ts";
+import { isIntact, NOT_TEXT } from "./utf8-check.ts";
 
 export type GuardAction =
   | { readonly type: "get" }

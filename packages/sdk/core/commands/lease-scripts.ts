@@ -4,13 +4,13 @@ import type { Store } from "../store/store.ts";
 import { encodeAcquire } from "./acquire-arguments.ts";
 import { isCommandStore } from "./command-store.ts";
 import type { StoreLeaseCommands } from "./lease-commands.ts";
+import { workScripts } from "./piggyback.ts";
 import { type AcquireReply, decodeAcquire, decodeNumbers } from "./replies.ts";
 import { scriptCaller } from "./script-caller.ts";
 import { acquireScript, cancelScript, extendScript, releaseScript } from "./scripts.generated.ts";
 import { createSlotLookup, hasOneSlot, MAX_CHANGED_NAMES, perSlot, withFirstOnSend } from "./slots.ts";
 import { type AttemptTerms, type Claim, encodeQueueEntry, mutex, type Target, UNQUEUED } from "./target.ts";
 import { valueCommands } from "./value-commands.ts";
-import { workScripts } from "./work.ts";
 
 /**
  * Each script execution removes at most 250 expired leases (limits.lua). If more remain, a non-waiting call runs the

@@ -1,6 +1,6 @@
-import { checkKnown, checkSignal, checkWhole } from "../check.ts";
 import { buildKeys, checkListStart, checkNamespace, keyPattern, parseName } from "../names.ts";
 import type { Reply, RunOptions, Store } from "../store/store.ts";
+import { checkKnown, checkSignal, checkWhole } from "../validate.ts";
 import { isCommandStore } from "./command-store.ts";
 import { checkStore } from "./connection.ts";
 import { scanKeys } from "./list-keys.ts";

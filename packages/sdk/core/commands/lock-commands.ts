@@ -1,5 +1,5 @@
 import type { RunOptions } from "../store/store.ts";
-import type { LeaseMode } from "../values.ts";
+import type { LeaseMode } from "../types.ts";
 import type { LeaseCommands, StoreLeaseCommands } from "./lease-commands.ts";
 import type { AcquireAllReply, ConvertReply, InspectReply } from "./replies.ts";
 import type { AttemptTerms, Claim, Target } from "./target.ts";

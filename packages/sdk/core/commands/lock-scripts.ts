@@ -6,6 +6,7 @@ import { isCommandStore } from "./command-store.ts";
 import { leaseCommands } from "./lease-scripts.ts";
 import { listNames } from "./list-keys.ts";
 import type { LockCommands, StoreCommands } from "./lock-commands.ts";
+import { workScripts } from "./piggyback.ts";
 import {
   decodeAcquireAll,
   decodeConvert,
@@ -27,7 +28,6 @@ import {
 import { detectCrossSlot, perSlot } from "./slots.ts";
 import { encodeQueueEntry, mutex } from "./target.ts";
 import { transactionCommands } from "./transaction-commands.ts";
-import { workScripts } from "./work.ts";
 
 export function lockCommands(store: Store, namespace: string, emit: Emit): StoreCommands {
   if (isCommandStore(store)) return store.lockCommands(store, namespace, emit);

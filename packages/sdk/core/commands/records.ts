@@ -1,5 +1,5 @@
 import { checkNamespace, keyPattern, parseName } from "../names.ts";
-import type { Json, LeaseMode } from "../values.ts";
+import type { Json, LeaseMode } from "../types.ts";
 import { decodeMetadata, decodeMode } from "./replies.ts";
 import type { LockKind } from "./target.ts";
 
@@ -112,7 +112,7 @@ function findRenewal(record: string, fence: number): number | undefined {
 }
 
 /**
- * Parses a shared lock's holders (shared-field.lua). The record lists only the newest holders individually. For the
+ * Parses a shared lock's holders (shared-holders.lua). The record lists only the newest holders individually. For the
  * older ones, it just has their total weight.
  */
 function sharedHolders(used: number, closed: number, text: string) {

@@ -8,7 +8,7 @@ type Rule = (reply: Reply, args: readonly string[]) => boolean;
 
 export const granted: Rule = (reply) => first(reply) === "granted";
 
-/** Like `granted`, for a reply that pairs the lock's reply with the work's result. See `work.ts`. */
+/** Like `granted`, for a reply that pairs the lock's reply with the work's result. See `piggyback.ts`. */
 export const grantedWithWork: Rule = (reply) => Array.isArray(reply) && first(reply[0]) === "granted";
 
 /**

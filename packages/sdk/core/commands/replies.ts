@@ -1,7 +1,7 @@
 import { HoldfastError } from "../errors.ts";
 import { DAY_MS } from "../limits.ts";
 import type { Reply } from "../store/store.ts";
-import type { Json, LeaseMode } from "../values.ts";
+import type { Json, LeaseMode } from "../types.ts";
 import type { LockKind } from "./target.ts";
 
 /** The state of a busy lock. Durations are in milliseconds. */

@@ -1,8 +1,8 @@
-import { checkKnown } from "../check.ts";
 import { invalid } from "../errors.ts";
 import { type EventListener, emitter } from "../events.ts";
 import { checkNamespace } from "../names.ts";
 import type { Store, Subscribe } from "../store/store.ts";
+import { checkKnown } from "../validate.ts";
 import { checkStore, subscribeTo } from "./connection.ts";
 import type { LockCommands } from "./lock-commands.ts";
 import { lockCommands } from "./lock-scripts.ts";

@@ -1,5 +1,5 @@
 import type { Clock } from "../clock.ts";
-import type { LeaseMode } from "../values.ts";
+import type { LeaseMode } from "../types.ts";
 import { storedChannel } from "./channels.ts";
 
 /** Identifies one attempt to acquire a lock. Unrelated to `claimMs`, the time allowed to confirm a reservation. */

@@ -3,7 +3,16 @@ import { buildKeys, cancellationKeys, receiptKey } from "../names.ts";
 import { redact } from "../store/redact.ts";
 import type { Reply, RunOptions, Store } from "../store/store.ts";
 import { type Batch, type BatchKind, parseBatch } from "./batch.ts";
-import { isIntact, NOT_TEXT } from "./intact.ts";
+import {
+  type AcquireArguments,
+  type AcquiredWith,
+  type ReleaseArguments,
+  type ReleasedWith,
+  type WorkScripts,
+  WRITE_ONCE_STATUSES,
+  type WriteOnceStatus,
+  type WritingCommands,
+} from "./piggyback.ts";
 import {
   type AcquireAllReply,
   decodeAcquireAll,
@@ -21,17 +30,8 @@ import {
 } from "./scripts.generated.ts";
 import { detectCrossSlot } from "./slots.ts";
 import { type AttemptTerms, type Claim, encodeQueueEntry, mutex } from "./target.ts";
+import { isIntact, NOT_TEXT } from "./utf8-check.ts";
 import { checkValueKey } from "./value-commands.ts";
-import {
-  type AcquireArguments,
-  type AcquiredWith,
-  type ReleaseArguments,
-  type ReleasedWith,
-  type WorkScripts,
-  WRITE_ONCE_STATUSES,
-  type WriteOnceStatus,
-  type WritingCommands,
-} from "./work.ts";
 
 /**
  * The command at `index` failed after the earlier ones ran. `reason` is undefined if a retry finds that an earlier

@@ -4,7 +4,7 @@ import { decodeInteger, list } from "./replies.ts";
 export const NOT_TEXT =
   "is not UTF-8 text, or starts with a byte-order mark that the Redis client drops, so it can't be read intact";
 
-/** `measure` has the server's counts of the reply's bytes and U+FFFD characters (see `lib/text.lua`). */
+/** `measure` has the server's counts of the reply's bytes and U+FFFD characters (see `lib/utf8-check.lua`). */
 export function isIntact(reply: Reply | undefined, measure: Reply | undefined): boolean {
   const [bytes, replacements] = list(measure);
   const received = joinStrings(reply);

@@ -1,10 +1,6 @@
 import { type HoldfastError, invalid, withLock } from "../errors.ts";
 import { buildKeys, receiptKey } from "../names.ts";
 import type { Reply, Store } from "../store/store.ts";
-import { isIntact } from "./intact.ts";
-import { list, malformedReplyError, text } from "./replies.ts";
-import { acquireAndReadScript, writeAndReleaseScript } from "./scripts.generated.ts";
-import { detectCrossSlot } from "./slots.ts";
 import {
   type AcquireArguments,
   type AcquiredWith,
@@ -14,7 +10,11 @@ import {
   WRITE_ONCE_STATUSES,
   type WriteOnceStatus,
   type WritingCommands,
-} from "./work.ts";
+} from "./piggyback.ts";
+import { list, malformedReplyError, text } from "./replies.ts";
+import { acquireAndReadScript, writeAndReleaseScript } from "./scripts.generated.ts";
+import { detectCrossSlot } from "./slots.ts";
+import { isIntact } from "./utf8-check.ts";
 
 /** A key's string value, or `null` if the key doesn't exist. */
 export interface ValueFound {

@@ -1,6 +1,5 @@
 import { abortWith, onAbort } from "../abort.ts";
 import type { LocksContext } from "../calls/context.ts";
-import { checkKnown, checkMs, checkSignal } from "../check.ts";
 import { randomFraction, sleep } from "../clock.ts";
 import { checkReadable } from "../commands/script-caller.ts";
 import { mutex } from "../commands/target.ts";
@@ -8,7 +7,8 @@ import { disposable } from "../disposable.ts";
 import { keepAlive } from "../lease/held-lease.ts";
 import { parseOptions } from "../lease/options.ts";
 import { acquire } from "../queue/acquire.ts";
-import type { Json, ReleaseOutcome } from "../values.ts";
+import type { Json, ReleaseOutcome } from "../types.ts";
+import { checkKnown, checkMs, checkSignal } from "../validate.ts";
 import { type Holder, inspection } from "./inspection.ts";
 
 /** Options for an election's `campaign`. */

@@ -1,4 +1,3 @@
-import { checkKnown, checkMs, checkSignal, checkWhole } from "../check.ts";
 import { type Clock, checkClock, systemClock } from "../clock.ts";
 import { type GuardAction, type GuardReply, guardCommand } from "../commands/guard-command.ts";
 import { randomToken } from "../commands/target.ts";
@@ -7,6 +6,7 @@ import type { Lease } from "../lease/lease.ts";
 import { DAY_MS } from "../limits.ts";
 import { checkKeepsValues } from "../store/adapters.ts";
 import { chooseStore, STORE_OPTION, type StoreOption } from "../store/store-option.ts";
+import { checkKnown, checkMs, checkSignal, checkWhole } from "../validate.ts";
 
 /** Options for `createGuard`. */
 export interface GuardOptions extends StoreOption {

@@ -1,4 +1,3 @@
-import { checkKnown, checkWhole } from "../check.ts";
 import type { Clock } from "../clock.ts";
 import type { LockCommands } from "../commands/lock-commands.ts";
 import { ignoreUnreadable } from "../commands/lock-scripts.ts";
@@ -6,7 +5,8 @@ import type { InspectReply } from "../commands/replies.ts";
 import type { LockKind } from "../commands/target.ts";
 import { checkListStart } from "../names.ts";
 import type { NodeHealth, NodeState } from "../quorum/health.ts";
-import type { Json } from "../values.ts";
+import type { Json } from "../types.ts";
+import { checkKnown, checkWhole } from "../validate.ts";
 
 /**
  * A caller waiting in a lock's queue. Timestamps are epoch milliseconds on the local clock, accurate to within the

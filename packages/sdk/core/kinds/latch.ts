@@ -1,5 +1,4 @@
 import type { LocksContext } from "../calls/context.ts";
-import { checkKnown, checkMs, checkWhole } from "../check.ts";
 import { elapsedMs, instant, randomFraction } from "../clock.ts";
 import { randomToken } from "../commands/target.ts";
 import { HoldfastError } from "../errors.ts";
@@ -8,8 +7,9 @@ import { DAY_MS, MAX_LATCH_COUNT, MIN_KEEP_MS } from "../limits.ts";
 import { OutageDetector } from "../queue/outage-detector.ts";
 import { msUntilLastPoll } from "../queue/poll-plan.ts";
 import { pollingSchedule } from "../queue/poll-schedule.ts";
-import { POLL } from "../queue/wake-up.ts";
-import type { WakeUps } from "../queue/wake-ups.ts";
+import { POLL } from "../queue/wake-up-message.ts";
+import type { WakeUps } from "../queue/wake-up-stream.ts";
+import { checkKnown, checkMs, checkWhole } from "../validate.ts";
 
 /** Options for `locks.latch`. */
 export interface LatchOptions {

@@ -1,4 +1,3 @@
-import { checkMs, checkObject, checkSignal } from "../check.ts";
 import { elapsedMs, instant, sleep, systemClock } from "../clock.ts";
 import { type HoldfastError, hasCode, invalid } from "../errors.ts";
 import type { Lease } from "../lease/lease.ts";
@@ -8,6 +7,7 @@ import {
   type RetryWindow,
   type WithRetryWindow,
 } from "../lease/options.ts";
+import { checkMs, checkObject, checkSignal } from "../validate.ts";
 import type { Mutexes } from "./mutexes.ts";
 import { isDown, isExhausted } from "./outage.ts";
 

@@ -1,13 +1,13 @@
 import { abortWith, combineSignals } from "../abort.ts";
 import { BodyRelay } from "../calls/body-relay.ts";
-import type { LockVerbs } from "../calls/calls.ts";
 import { copyOf, partsToCopy } from "../calls/fetched-body.ts";
-import { checkFlag, checkObject } from "../check.ts";
+import type { LockVerbs } from "../calls/lock-methods.ts";
 import { raceTimeout, systemClock } from "../clock.ts";
 import { invalid } from "../errors.ts";
 import { actualLossSignal } from "../lease/actual-loss.ts";
 import type { Lease } from "../lease/lease.ts";
 import { DEFAULT_HOLD_MS, type RequestOptions } from "../lease/options.ts";
+import { checkFlag, checkObject } from "../validate.ts";
 import type { Mutexes } from "./mutexes.ts";
 import type { Weight } from "./semaphore.ts";
 

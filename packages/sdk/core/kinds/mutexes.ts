@@ -1,12 +1,12 @@
+import { type ClientContext, connectToStore, createContext, type LocksOptions } from "../calls/context.ts";
 import {
   acquireLock,
   type CreateTarget,
   type RequestArguments,
   requestLock,
   tryAcquireLock,
-} from "../calls/calls.ts";
-import { type ClientContext, connectToStore, createContext, type LocksOptions } from "../calls/context.ts";
-import { registerWorkContext } from "../calls/work.ts";
+} from "../calls/lock-methods.ts";
+import { registerWorkContext } from "../calls/piggyback.ts";
 import { leaseCommands, leaseCommandsWithoutValues } from "../commands/lease-scripts.ts";
 import { mutex } from "../commands/target.ts";
 import { disposable } from "../disposable.ts";

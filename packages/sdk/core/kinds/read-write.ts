@@ -1,11 +1,11 @@
-import { type LockVerbs, lockVerbs } from "../calls/calls.ts";
 import type { LocksContext } from "../calls/context.ts";
+import { type LockVerbs, lockVerbs } from "../calls/lock-methods.ts";
 import { invalid, withLock } from "../errors.ts";
 import { convert, MODE_WEIGHTS, type SendConvert } from "../lease/convert.ts";
 import { isHeldLease } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
 import { READ_WRITE_CAPACITY } from "../limits.ts";
-import type { LeaseMode } from "../values.ts";
+import type { LeaseMode } from "../types.ts";
 
 /**
  * A lock that allows multiple readers or one writer, in strict FIFO order. A reader that arrives after a waiting writer

@@ -1,9 +1,9 @@
-import { type LockVerbs, lockVerbs } from "../calls/calls.ts";
 import type { LocksContext } from "../calls/context.ts";
-import { checkKnown, checkWhole } from "../check.ts";
+import { type LockVerbs, lockVerbs } from "../calls/lock-methods.ts";
 import { randomToken, type Target } from "../commands/target.ts";
 import type { AcquireOptions, TryAcquireOptions } from "../lease/options.ts";
 import { MAX_PERMITS } from "../limits.ts";
+import { checkKnown, checkWhole } from "../validate.ts";
 
 /** The additional option that semaphore methods accept. */
 export interface Weight {

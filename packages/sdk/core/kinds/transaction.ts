@@ -1,8 +1,7 @@
 import type { LocksContext } from "../calls/context.ts";
+import { acquireWith } from "../calls/piggyback.ts";
 import { parseRelease, runToCompletion, runUnderLease } from "../calls/run-under-lease.ts";
-import { acquireWith } from "../calls/work.ts";
 import { type UnknownOutcomeText, writeOnce } from "../calls/write-once.ts";
-import { checkObject } from "../check.ts";
 import type { Batch, BatchKind } from "../commands/batch.ts";
 import type { LockCommands, StoreCommands } from "../commands/lock-commands.ts";
 import type { RedisCommand } from "../commands/reply-types.ts";
@@ -14,6 +13,7 @@ import type { Lease } from "../lease/lease.ts";
 import { type ParsedOptions, parseOptions, type RequestOptions } from "../lease/options.ts";
 import { acquire } from "../queue/acquire.ts";
 import type { Reply } from "../store/store.ts";
+import { checkObject } from "../validate.ts";
 import { acquireAll, checkNames } from "./acquire-all.ts";
 
 /**

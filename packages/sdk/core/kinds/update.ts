@@ -1,10 +1,9 @@
 import type { ClientContext } from "../calls/context.ts";
+import { acquireWith } from "../calls/piggyback.ts";
 import { parseRelease, runToCompletion, runUnderLease } from "../calls/run-under-lease.ts";
-import { acquireWith } from "../calls/work.ts";
 import { writeOnce } from "../calls/write-once.ts";
-import { checkMs, checkObject } from "../check.ts";
-import { NOT_TEXT } from "../commands/intact.ts";
 import type { StoreLeaseCommands } from "../commands/lease-commands.ts";
+import { NOT_TEXT } from "../commands/utf8-check.ts";
 import type { ValueCommands, ValueFound, ValueWrite } from "../commands/value-commands.ts";
 import { HoldfastError, invalid, withLock } from "../errors.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
@@ -13,6 +12,7 @@ import { parseOptions, type RequestOptions } from "../lease/options.ts";
 import { DAY_MS, MAX_NAME_LENGTH } from "../limits.ts";
 import { checkName } from "../names.ts";
 import { acquire } from "../queue/acquire.ts";
+import { checkMs, checkObject } from "../validate.ts";
 
 /**
  * A callback that receives the current string, or `null` if the key doesn't exist. Returns the new string, `null` to

@@ -1,9 +1,9 @@
-import { checkKnown } from "../check.ts";
 import { instant, reliableMs } from "../clock.ts";
 import type { LockKind } from "../commands/target.ts";
 import { invalid } from "../errors.ts";
 import { DAY_MS, TOKEN_PATTERN } from "../limits.ts";
 import { checkName } from "../names.ts";
+import { checkKnown } from "../validate.ts";
 import { startLease } from "./held-lease.ts";
 import type { Lease, LeaseJSON } from "./lease.ts";
 import type { LeaseInfo } from "./lease-info.ts";

@@ -5,7 +5,7 @@ import { captureContext } from "../request-scope.ts";
 import { mayBeTemporary } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
 import { splitIntoChunks } from "./chunks.ts";
-import type { Failures, Task } from "./lane.ts";
+import type { Failures, Task } from "./request-batcher.ts";
 import { createScheduler, type Scheduler } from "./scheduler.ts";
 
 /**

@@ -3,7 +3,7 @@ import { HoldfastError, hasCode } from "../errors.ts";
 import { READ_WRITE_CAPACITY } from "../limits.ts";
 import { retryFor } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
-import type { LeaseMode } from "../values.ts";
+import type { LeaseMode } from "../types.ts";
 import type { LeaseState } from "./lease-state.ts";
 
 export type SendConvert = LockCommands["convert"];

@@ -1,5 +1,5 @@
 import type { Claim, LockKind, Target } from "../commands/target.ts";
-import type { Json, LeaseMode } from "../values.ts";
+import type { Json, LeaseMode } from "../types.ts";
 import type { LeaseJSON } from "./lease.ts";
 
 /** What was granted: the part of a lease that doesn't depend on elapsed time. */

@@ -9,7 +9,7 @@ import {
 } from "../clock.ts";
 import { invalid, LockLostError, type LossReason } from "../errors.ts";
 import type { Emit } from "../events.ts";
-import type { LeaseMode } from "../values.ts";
+import type { LeaseMode } from "../types.ts";
 import type { LeaseInfo } from "./lease-info.ts";
 import { LeaseTimer } from "./lease-timer.ts";
 

@@ -1,4 +1,4 @@
-import type { Json, LeaseMode, ReleaseOutcome } from "../values.ts";
+import type { Json, LeaseMode, ReleaseOutcome } from "../types.ts";
 
 /**
  * A serialized lease to pass to `locks.adopt` in another process. Keep it secret: it contains the owner token, which is

@@ -2,7 +2,7 @@ import type { Background } from "../background.ts";
 import type { Clock, Deadline } from "../clock.ts";
 import type { Emit } from "../events.ts";
 import { captureContext, type InContext } from "../request-scope.ts";
-import { type CleanUp, createCleanUp } from "./clean-up.ts";
+import { type CleanUp, createCleanUp } from "./cleanup.ts";
 import type { ManagerCommands } from "./extend.ts";
 import type { LeaseInfo } from "./lease-info.ts";
 import { type LeaseOrigin, LeaseState } from "./lease-state.ts";

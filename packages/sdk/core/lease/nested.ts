@@ -3,7 +3,7 @@ import { disposable } from "../disposable.ts";
 import { invalid } from "../errors.ts";
 import { MIN_TTL_MS } from "../limits.ts";
 import { retryFor } from "../store/retry.ts";
-import type { ReleaseOutcome } from "../values.ts";
+import type { ReleaseOutcome } from "../types.ts";
 import { combineReplies, extendNames } from "./extend.ts";
 import { type HeldLease, isHeldLease } from "./held-lease.ts";
 import type { Lease } from "./lease.ts";

@@ -2,7 +2,7 @@ import { elapsedMs, instant } from "../clock.ts";
 import { withLock } from "../errors.ts";
 import { FINISHED_WAIT_MS, mayBeTemporary, retryFor } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
-import type { ReleaseOutcome } from "../values.ts";
+import type { ReleaseOutcome } from "../types.ts";
 import type { LeaseState } from "./lease-state.ts";
 import type { LeaseManager } from "./manager.ts";
 

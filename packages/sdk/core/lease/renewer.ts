@@ -1,9 +1,9 @@
 import type { Background } from "../background.ts";
 import { HoldfastError } from "../errors.ts";
 import { applyExtension, type ExtendContext, sendExtensions, type TimedExtendReply } from "./extend.ts";
-import { type Failures, MAX_BATCH_NAMES, type Task } from "./lane.ts";
 import type { LeaseState } from "./lease-state.ts";
 import { Renewal } from "./renewal.ts";
+import { type Failures, MAX_BATCH_NAMES, type Task } from "./request-batcher.ts";
 import type { Scheduler } from "./scheduler.ts";
 
 /** A lease can join a batch before its renewal is due, by up to this fraction of the lease's duration. */

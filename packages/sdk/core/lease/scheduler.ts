@@ -1,7 +1,7 @@
 import type { Clock } from "../clock.ts";
 import type { SlotOf } from "../commands/slots.ts";
 import type { InContext } from "../request-scope.ts";
-import { Lane, type Task } from "./lane.ts";
+import { Lane, type Task } from "./request-batcher.ts";
 
 export interface Scheduler {
   add(task: Task): void;

@@ -21,7 +21,7 @@
 -- Atomic because the holders, queue, next fencing token, and grant must be consistent.
 --
 -- The directive below selects which replies wait for replicas if the store has `acks`
--- (../commands/acknowledged.ts).
+-- (../commands/replica-ack-rules.ts).
 --@acknowledged granted
 local Acquire = require('locks.acquire')
 local FastPath = require('locks.fast-path')

@@ -21,7 +21,7 @@ local Notifications = require('locks.notifications')
 
 local NOT_HELD, UNREADABLE = 0, -1
 -- Fencing tokens are also timestamps (Holders.next_fence), and a far-future token would keep the record alive
--- until then (lib/lifetimes.lua). Reject minimum tokens more than a day ahead.
+-- until then (lib/ttl.lua). Reject minimum tokens more than a day ahead.
 local MAX_AHEAD_MICROS = 86400000000
 
 local mutex = #ARGV == 3 and FastPath.find_own({ attempt = ARGV[1], owner = ARGV[2] })

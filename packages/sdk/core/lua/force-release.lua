@@ -7,13 +7,13 @@
 --
 -- Atomic so that it revokes exactly the leases it found, never the next holder's.
 local Commit = require('locks.commit')
-local Form = require('locks.form')
+local Form = require('locks.delimited')
 local Handover = require('locks.handover')
 local Holders = require('locks.holders')
 local Limits = require('locks.limits')
 local Lock = require('locks.lock')
 local Overflow = require('locks.overflow')
-local Recent = require('locks.recent')
+local Recent = require('locks.recent-attempts')
 
 local call_id, wanted = ARGV[1], ARGV[2]
 -- The call ID is stored in `record.broken` so that a retry gets the same reply. The prefix records whether a

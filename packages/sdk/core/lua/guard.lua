@@ -10,7 +10,7 @@
 --        6 value
 --        7 TTL of the value in ms; 0 for none
 -- reply  the key's highest fencing token; the write succeeded if this equals the given token
---        {"found", value or nil, its measure (lib/text.lua)}: a successful "get"
+--        {"found", value or nil, its measure (lib/utf8-check.lua)}: a successful "get"
 --        {"kind"}: the fence record is malformed
 --
 -- The fence record, "fence writer:number ...", lists the writers using this token, newest first, each with
@@ -18,8 +18,8 @@
 --
 -- Atomic because a caller with a higher token could otherwise write between the check and the write.
 --@acknowledged guarded
-local Form = require('locks.form')
-local Text = require('locks.text')
+local Form = require('locks.delimited')
+local Utf8Check = require('locks.utf8-check')
 
 local key, fence_key = KEYS[1], KEYS[2]
 local fence, writer, write_number, fence_ttl_ms = tonumber(ARGV[1]), ARGV[2], tonumber(ARGV[3]), ARGV[4]
@@ -90,7 +90,7 @@ if record.fence < fence then
 end
 if action == 'get' then
   local found = redis.call('GET', key)
-  return { 'found', found, { Text.measure(found) } }
+  return { 'found', found, { Utf8Check.measure(found) } }
 end
 if not is_repetition(record) then
   change_value()

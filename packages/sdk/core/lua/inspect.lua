@@ -12,7 +12,7 @@
 -- Owner tokens and attempt IDs are secret, so attempt IDs are only returned hashed.
 local Clock = require('locks.clock')
 local Commit = require('locks.commit')
-local Form = require('locks.form')
+local Form = require('locks.delimited')
 local Handover = require('locks.handover')
 local Holders = require('locks.holders')
 local Limits = require('locks.limits')

@@ -15,7 +15,7 @@
 --
 -- Atomic because a retry must find its attempt, and only one attempt can be the last.
 --@acknowledged counted
-local NewKey = require('locks.new-key')
+local NewKey = require('locks.create-with-ttl')
 local Record = require('locks.record')
 
 local key = KEYS[1]

@@ -12,7 +12,7 @@
 --               SHA-1 of the attempt or "", expiry, fence, mode, metadata, renewed at or 0, ...}
 --@plain
 local Clock = require('locks.clock')
-local Form = require('locks.form')
+local Form = require('locks.delimited')
 local Holders = require('locks.holders')
 local Listing = require('locks.listing')
 local Lock = require('locks.lock')

@@ -13,7 +13,7 @@ local Clock = require('locks.clock')
 local Commit = require('locks.commit')
 local Handover = require('locks.handover')
 local Lock = require('locks.lock')
-local Recent = require('locks.recent')
+local Recent = require('locks.recent-attempts')
 
 local kind, capacity, call_id = ARGV[1], tonumber(ARGV[2]), ARGV[3]
 -- To detect retries, the call ID is added to `record.broken`, which also lists attempt IDs. The "=" prefix

@@ -3,7 +3,7 @@
 --
 -- KEYS   five keys per lock (lib/lock.lua); the attempt's and the try's cancellation keys
 --        (lib/attempts.lua); last, the membership (lib/membership.lua)
--- ARGV   1 queue entry (lib/waiter.lua), the same for all locks, with the try's owner (lib/tries.lua)
+-- ARGV   1 queue entry (lib/waiter.lua), the same for all locks, with the try's owner (lib/try-owners.lua)
 --        2 epoch to use if recovery starts
 --        3 recovery duration in ms
 --        4 "lossy" or "durable": whether a restart can lose data
@@ -23,7 +23,7 @@ local Holders = require('locks.holders')
 local Limits = require('locks.limits')
 local Lock = require('locks.lock')
 local Membership = require('locks.membership')
-local Tries = require('locks.tries')
+local TryOwners = require('locks.try-owners')
 local Waiter = require('locks.waiter')
 
 local candidate = Waiter.decode(ARGV[1])
@@ -37,7 +37,7 @@ local MAX_AHEAD_MICROS = 10000000
 local function find_other_try(lock)
   local holder = Holders.find(lock, candidate.attempt)
   if not holder or holder.owner == candidate.owner then return nil end
-  if not Tries.are_of_one_client(holder.owner, candidate.owner) then return nil end
+  if not TryOwners.are_of_one_client(holder.owner, candidate.owner) then return nil end
   return holder
 end
 
@@ -96,7 +96,7 @@ local function confirm_votes(member, locks)
   local reply = { member.epoch, 'granted', candidate.ttl_ms, owner, Clock.now() }
   for _, lock in ipairs(locks) do
     local holder = Holders.find(lock, candidate.attempt)
-    if holder.owner ~= candidate.owner then Tries.mark_as_shared(lock, holder.owner) end
+    if holder.owner ~= candidate.owner then TryOwners.mark_as_shared(lock, holder.owner) end
     Holders.extend(lock, holder, candidate.ttl_ms)
     Commit.run(lock)
     table.insert(reply, holder.fence)

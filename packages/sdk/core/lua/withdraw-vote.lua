@@ -2,10 +2,10 @@
 --
 -- KEYS   five keys per lock (lib/lock.lua), then cancellation keys (lib/attempts.lua):
 --          for "final", the attempt's key
---          for "try", the keys of the try and of its mark (lib/tries.lua)
+--          for "try", the keys of the try and of its mark (lib/try-owners.lua)
 -- ARGV   1 attempt
 --        2 "try": end only this try | "final": end the attempt and all its tries
---        3 the try's owner (lib/tries.lua); for "final", this can also be the attempt's owner
+--        3 the try's owner (lib/try-owners.lua); for "final", this can also be the attempt's owner
 -- reply  for each lock
 --          1: the try had the vote, or an earlier execution with "final" already withdrew it
 --          0: it didn't have the vote
@@ -18,8 +18,8 @@ local Handover = require('locks.handover')
 local Holders = require('locks.holders')
 local Limits = require('locks.limits')
 local Lock = require('locks.lock')
-local Recent = require('locks.recent')
-local Tries = require('locks.tries')
+local Recent = require('locks.recent-attempts')
+local TryOwners = require('locks.try-owners')
 
 local attempt, scope, owner = ARGV[1], ARGV[2], ARGV[3]
 
@@ -28,7 +28,7 @@ local HAD_VOTE, HAD_NO_VOTE, UNREADABLE = 1, 0, -1
 -- The attempt may try again, so cancel only this try's owner and not the whole attempt.
 local function end_try(lock)
   local holder = Holders.find_own(lock, attempt, owner)
-  if holder and not Tries.is_shared(lock, owner) then Holders.remove(lock, holder) end
+  if holder and not TryOwners.is_shared(lock, owner) then Holders.remove(lock, holder) end
   Attempts.cancel(lock, owner)
   if holder then return HAD_VOTE end
   return HAD_NO_VOTE
@@ -36,7 +36,7 @@ end
 
 local function end_attempt(lock)
   local holder = Holders.find(lock, attempt)
-  if holder and (holder.owner == owner or Tries.belongs_to(holder.owner, owner)) then
+  if holder and (holder.owner == owner or TryOwners.belongs_to(holder.owner, owner)) then
     Holders.release(lock, holder)
     return HAD_VOTE
   end

@@ -15,7 +15,7 @@
 --
 -- Atomic because another client could otherwise read or write between the checks and the write.
 --@acknowledged written
-local Form = require('locks.form')
+local Form = require('locks.delimited')
 local Notifications = require('locks.notifications')
 local Value = require('locks.value')
 local WriteOnce = require('locks.write-once')

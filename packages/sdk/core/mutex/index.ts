@@ -23,4 +23,4 @@ export type {
 export { type RestStoreOptions, restStore } from "../store/rest-store.ts";
 export type { RetryPolicy } from "../store/retry-options.ts";
 export type { Reply, RetryInfo, RunOptions, Script, Store, Subscription } from "../store/store.ts";
-export type { Json, LeaseMode, ReleaseOutcome } from "../values.ts";
+export type { Json, LeaseMode, ReleaseOutcome } from "../types.ts";

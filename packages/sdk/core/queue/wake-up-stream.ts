@@ -2,7 +2,7 @@ import { backgroundTimer, type Clock, elapsedMs, type Instant, instant } from ".
 import type { InContext } from "../request-scope.ts";
 import type { Subscribe } from "../store/store.ts";
 import { createInbox, type Inbox } from "./inbox.ts";
-import { decodeWakeUp, POLL } from "./wake-up.ts";
+import { decodeWakeUp, POLL } from "./wake-up-message.ts";
 
 /**
  * How long the stream stays open with no waiters. It must close eventually, or it would keep a Node process alive. A

@@ -1,7 +1,7 @@
 import { raceTimeout } from "../clock.ts";
 import type { RunOptions } from "../store/store.ts";
 import { Ballot, type Voter } from "./ballot.ts";
-import { explainDefeat, type Outcome } from "./defeat.ts";
+import { explainDefeat, type Outcome } from "./failed-vote.ts";
 import { reachedBy, sharedBy } from "./majority.ts";
 import { deductDrift, type QuorumClient, type QuorumNode } from "./quorum.ts";
 import { createRound } from "./round.ts";

@@ -2,7 +2,7 @@ import { elapsedMs, type Instant, instant } from "../clock.ts";
 import { groupBy } from "../commands/slots.ts";
 import type { RunOptions } from "../store/store.ts";
 import { checkDistinct } from "./node-errors.ts";
-import { Pending } from "./pending.ts";
+import { Pending } from "./pending-requests.ts";
 import type { QuorumClient, QuorumNode } from "./quorum.ts";
 import { createRound, type Round } from "./round.ts";
 import { type Candidate, raiseFences, requestVote, type Vote, type VoteResult } from "./vote.ts";

@@ -1,7 +1,7 @@
 import type { RunOptions } from "../store/store.ts";
 import { reachedBy } from "./majority.ts";
 import type { NodeError } from "./node-errors.ts";
-import { Pending } from "./pending.ts";
+import { Pending } from "./pending-requests.ts";
 import type { Quorum, QuorumNode } from "./quorum.ts";
 import { createRound } from "./round.ts";
 

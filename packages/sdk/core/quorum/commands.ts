@@ -8,7 +8,7 @@ import { extend } from "./extend.ts";
 import { findUnreadable, inspect } from "./inspect.ts";
 import { createQuorumClient, type Quorum } from "./quorum.ts";
 import { endAttempt, forceRelease } from "./release.ts";
-import { toAttempt, tryToAcquire } from "./tries.ts";
+import { toAttempt, tryToAcquire } from "./try-acquire.ts";
 
 /** `store` is the quorum store or a wrapper around it. */
 export function quorumCommands(quorum: Quorum, store: Store, namespace: string, emit: Emit): StoreCommands {

@@ -1,11 +1,11 @@
 import { type Claim, UNQUEUED } from "../commands/target.ts";
 import type { RunOptions } from "../store/store.ts";
+import { poll } from "./collect-replies.ts";
 import { checkVersions, noMajority } from "./node-errors.ts";
-import { poll } from "./poll.ts";
 import { deductDrift, type QuorumClient, type QuorumNode } from "./quorum.ts";
 import { endAttempt } from "./release.ts";
 import { createRound } from "./round.ts";
-import { toAttempt } from "./tries.ts";
+import { toAttempt } from "./try-acquire.ts";
 import { proposeFence, requestVote } from "./vote.ts";
 
 interface HeldName extends Claim {

@@ -1,7 +1,7 @@
-import { checkKnown } from "../check.ts";
 import { MIN_TTL_MS } from "../limits.ts";
 import { checkNamespace } from "../names.ts";
 import type { Store } from "../store/store.ts";
+import { checkKnown } from "../validate.ts";
 import { readMembership } from "./membership.ts";
 import { checkDistinct } from "./node-errors.ts";
 import type { QuorumOptions } from "./options.ts";

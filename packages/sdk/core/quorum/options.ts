@@ -1,9 +1,9 @@
-import { checkFlag, checkKnown, checkMs } from "../check.ts";
 import { type Clock, checkClock, MAX_TIMER_MS, systemClock } from "../clock.ts";
 import { invalid } from "../errors.ts";
 import { DAY_MS, MIN_TTL_MS } from "../limits.ts";
 import { checkNamespace } from "../names.ts";
 import type { Store } from "../store/store.ts";
+import { checkFlag, checkKnown, checkMs } from "../validate.ts";
 
 /** Quorum options. All clients must use the same values, except for `labels`, `clock`, and `waitUntil`. */
 export interface QuorumOptions {

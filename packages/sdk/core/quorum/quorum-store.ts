@@ -1,7 +1,7 @@
-import { checkKnown, checkSignal } from "../check.ts";
 import type { CommandStore } from "../commands/command-store.ts";
 import { checkNamespace } from "../names.ts";
 import type { Reply, Store } from "../store/store.ts";
+import { checkKnown, checkSignal } from "../validate.ts";
 import { type QuorumScript, quorumCommands, runThrough } from "./commands.ts";
 import { type NodeHealth, readHealth } from "./health.ts";
 import { listQuorumLocks } from "./inspect.ts";

@@ -1,7 +1,7 @@
 import type { Claim } from "../commands/target.ts";
 import type { RunOptions } from "../store/store.ts";
+import { poll, type Question } from "./collect-replies.ts";
 import { noMajority } from "./node-errors.ts";
-import { poll, type Question } from "./poll.ts";
 import type { QuorumClient } from "./quorum.ts";
 import { sendToAll } from "./round.ts";
 import { withdrawVote } from "./vote.ts";

@@ -2,7 +2,7 @@ import { randomFraction } from "../clock.ts";
 import type { AcquireAllReply } from "../commands/replies.ts";
 import type { AttemptTerms, Claim } from "../commands/target.ts";
 import type { RunOptions } from "../store/store.ts";
-import { elect } from "./elect.ts";
+import { elect } from "./acquire-majority.ts";
 import type { Quorum, QuorumClient } from "./quorum.ts";
 import { proposeFence } from "./vote.ts";
 

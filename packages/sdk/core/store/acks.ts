@@ -1,9 +1,9 @@
-import { checkFlag, checkKnown, checkMs, checkWhole } from "../check.ts";
 import { HoldfastError, invalid, UnacknowledgedError } from "../errors.ts";
+import { checkFlag, checkKnown, checkMs, checkWhole } from "../validate.ts";
 import type { CommandReply, NextCommand, SendCommand } from "./replies.ts";
 import { serverError } from "./server-error.ts";
+import type { ServerTraits } from "./server-traits.ts";
 import type { RunOptions, Subscribe } from "./store.ts";
-import type { ServerTraits } from "./traits.ts";
 
 /** Specifies how many servers must acknowledge a write before it's considered successful. */
 export interface AcksOptions {

@@ -1,4 +1,3 @@
-import { checkKnown, checkMs } from "../check.ts";
 import {
   type Clock,
   checkClock,
@@ -10,6 +9,7 @@ import {
 } from "../clock.ts";
 import { recaptureStack } from "../errors.ts";
 import { perRequest } from "../request-scope.ts";
+import { checkKnown, checkMs } from "../validate.ts";
 import { type Acks, type AcksOptions, parseAcks } from "./acks.ts";
 import { batchRequests } from "./batch-requests.ts";
 import type { CommandReply, NextCommand, SendCommands, SendOutcome } from "./replies.ts";
@@ -17,10 +17,10 @@ import { type TryOutcome, withRetries } from "./retry.ts";
 import { parseRetryPolicy, type RetryPolicy } from "./retry-options.ts";
 import { runScript } from "./script-runner.ts";
 import { combineOutcomes, serverError } from "./server-error.ts";
+import type { ServerTraits } from "./server-traits.ts";
 import type { RunOptions, Store } from "./store.ts";
 import { type Listen, subscribeBy } from "./subscribe.ts";
 import { withTimeLimit } from "./time-limit.ts";
-import type { ServerTraits } from "./traits.ts";
 
 /**
  * Sends commands to a server and returns its replies. `createStore` adds the behavior common to all stores: retries,

@@ -19,7 +19,7 @@ export {
   exchange,
   /** @deprecated Import it from `holdfast/store`. */
   retryAfterMs,
-} from "./exchange.ts";
+} from "./http-request.ts";
 export type {
   /** @deprecated Use `SendOutcome`. */
   SendOutcome as Heard,

@@ -2,8 +2,8 @@ import { checkNamespace } from "../names.ts";
 import { processEnv } from "../platform.ts";
 import { isWorkerd } from "../request-scope.ts";
 import { warnOnce } from "../warn.ts";
+import { DEFAULT_NAMESPACE, NAMESPACE_VARIABLE, readNamespaceVariable } from "./env-vars.ts";
 import type { Store } from "./store.ts";
-import { DEFAULT_NAMESPACE, NAMESPACE_VARIABLE, readNamespaceVariable } from "./variables.ts";
 
 /**
  * A client's namespace. If it comes from an environment variable, it can change until the store finds its database,

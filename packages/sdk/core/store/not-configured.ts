@@ -7,7 +7,7 @@ import {
   readVariable,
   variableNames,
 } from "../platform.ts";
-import { isHttpUrl, UPSTASH_VARIABLES } from "./variables.ts";
+import { isHttpUrl, UPSTASH_VARIABLES } from "./env-vars.ts";
 
 const HOW_TO_SET: Readonly<Record<Platform, string>> = {
   workers: "Set secrets with `npx wrangler secret put NAME`, or in .dev.vars for `wrangler dev`.",

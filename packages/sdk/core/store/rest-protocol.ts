@@ -1,6 +1,6 @@
 import { perRequest } from "../request-scope.ts";
 import { UPSTASH } from "./credentials.ts";
-import { postRequest } from "./exchange.ts";
+import { postRequest } from "./http-request.ts";
 import type { CommandReply } from "./replies.ts";
 import type { Reply } from "./store.ts";
 import { type Listen, NoStreamsError } from "./subscribe.ts";

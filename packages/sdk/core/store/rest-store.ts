@@ -1,7 +1,7 @@
-import { checkKnown } from "../check.ts";
 import type { Clock } from "../clock.ts";
 import { HoldfastError, invalid } from "../errors.ts";
 import { processEnv } from "../platform.ts";
+import { checkKnown } from "../validate.ts";
 import { cloudflareError, isOutageStatus } from "./cloudflare-error.ts";
 import {
   type ParsedTiming,
@@ -13,15 +13,15 @@ import {
 } from "./create-store.ts";
 import { checkToken, checkUrl } from "./credentials.ts";
 import { deferredStore, type EndpointStore } from "./deferred-store.ts";
-import { type Answer, fetchText, platformFetch, postRequest, retryAfterMs } from "./exchange.ts";
+import { findDatabase, readNamespace, UPSTASH_VARIABLES } from "./env-vars.ts";
+import { type Answer, fetchText, platformFetch, postRequest, retryAfterMs } from "./http-request.ts";
 import { noDatabaseError, notConfigured } from "./not-configured.ts";
 import { withExplanation, withoutToken } from "./redact.ts";
 import type { SendOutcome } from "./replies.ts";
 import { joinUrl, restListen, restReplies } from "./rest-protocol.ts";
 import { isQuotaError, isStoppedError, safeServerMessage } from "./server-error.ts";
+import { traitsOf } from "./server-traits.ts";
 import type { Store } from "./store.ts";
-import { traitsOf } from "./traits.ts";
-import { findDatabase, readNamespace, UPSTASH_VARIABLES } from "./variables.ts";
 
 /** Options for `restStore`. */
 export interface RestStoreOptions extends StoreTiming {

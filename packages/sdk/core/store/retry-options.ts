@@ -1,6 +1,6 @@
-import { checkKnown, checkMs, checkWhole } from "../check.ts";
 import { MAX_TIMER_MS, tryTimeoutMs } from "../clock.ts";
-import { LAST_TRY_MS, type Schedule } from "./schedule.ts";
+import { checkKnown, checkMs, checkWhole } from "../validate.ts";
+import { LAST_TRY_MS, type Schedule } from "./retry-schedule.ts";
 import type { RunOptions } from "./store.ts";
 
 /** Minimum total time for a request's attempts. Even a call that doesn't wait needs time to get a response. */

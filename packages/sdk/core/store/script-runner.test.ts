@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { restStore } from "./rest-store.ts";
+import { traitsOf } from "./server-traits.ts";
 import { KEY_LOCKING, type Script } from "./store.ts";
-import { traitsOf } from "./traits.ts";
 
 const script: Script = { name: "test", source: "return 1", digest: "plain", keyLockingDigest: "flagged" };
 

@@ -2,11 +2,11 @@ import { type Clock, type Instant, instant, raceTimeout } from "../clock.ts";
 import { recaptureStack } from "../errors.ts";
 import type { Acks } from "./acks.ts";
 import type { NextCommand, Replies } from "./replies.ts";
-import { excludeStall, runningMs } from "./running-time.ts";
 import { type Loaders, ScriptLoading } from "./script-loading.ts";
 import { serverError } from "./server-error.ts";
+import type { ServerTraits } from "./server-traits.ts";
+import { excludeStall, runningMs } from "./stall-time.ts";
 import { KEY_LOCKING, type Reply, type RunOptions, type Script } from "./store.ts";
-import type { ServerTraits } from "./traits.ts";
 
 export interface ScriptServer {
   readonly clock: Clock;

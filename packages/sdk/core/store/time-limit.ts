@@ -2,7 +2,7 @@ import { type Clock, raceTimeout } from "../clock.ts";
 import { unitHint } from "../errors.ts";
 import { isWorkerd } from "../request-scope.ts";
 import type { TryFailure } from "./retry.ts";
-import { isWorkerClock, wasClockBehind } from "./running-time.ts";
+import { isWorkerClock, wasClockBehind } from "./stall-time.ts";
 import type { RunOptions } from "./store.ts";
 
 /**

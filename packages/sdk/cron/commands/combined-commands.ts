@@ -1,5 +1,5 @@
 import { isCommandStore } from "../../core/commands/command-store.ts";
-import { workScripts } from "../../core/commands/work.ts";
+import { workScripts } from "../../core/commands/piggyback.ts";
 import type { Emit } from "../../core/events.ts";
 import type { Store } from "../../core/index.ts";
 import { decodeFinishWithRelease } from "../../runs/commands/combined-commands.ts";

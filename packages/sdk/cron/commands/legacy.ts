@@ -1,7 +1,7 @@
 import { scanKeys } from "../../core/commands/list-keys.ts";
 import type { RunOptions, Store } from "../../core/index.ts";
-import { TASK_LIMITS } from "../../runs/check.ts";
 import { jobPattern, parseJobKey } from "../../runs/commands/keys.ts";
+import { TASK_LIMITS } from "../../runs/validate.ts";
 
 // Version b1fa972 doesn't maintain a job list, so its jobs are found by scanning keys and then added to the list.
 

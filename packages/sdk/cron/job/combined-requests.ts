@@ -1,6 +1,6 @@
 import { detectCrossSlot, hasOneSlot } from "../../core/commands/slots.ts";
 import type { RunOptions } from "../../core/index.ts";
-import { beginWithAcquire, finishWithRelease } from "../../runs/attempt/combined.ts";
+import { beginWithAcquire, finishWithRelease } from "../../runs/attempt/combined-requests.ts";
 import type { Plan } from "../../runs/attempt/plan.ts";
 import { attemptFields, type Finish } from "../../runs/attempt/record.ts";
 import { type Began, unknownStateError } from "../../runs/attempt/start.ts";

@@ -1,4 +1,4 @@
-import { combinedDatabase } from "../../runs/attempt/combined.ts";
+import { combinedDatabase } from "../../runs/attempt/combined-requests.ts";
 import { createStoreContext, type StoreContextOptions } from "../../runs/context.ts";
 import { combinedJobCommands, supportsCombinedJobs } from "../commands/combined-commands.ts";
 import { jobCommands } from "../commands/job-commands.ts";

@@ -8,12 +8,12 @@ import type { Context } from "../../runs/context.ts";
 import { FailedResponse, isUnsuccessfulResponse } from "../../runs/results/response-rule.ts";
 import type { Missed } from "../status/missed.ts";
 import { missedBeforeId, missedBetween } from "../status/on-missed.ts";
+import type { Origin } from "./delivery-origin.ts";
+import { perform } from "./execute.ts";
 import { findLegacyResult } from "./legacy.ts";
 import type { CronRunOptions } from "./options.ts";
-import type { Origin } from "./origin.ts";
 import { type Outcome, toOutcome } from "./outcome.ts";
 import { type ParsedRun, parseCollidingRun, parseRun } from "./parse-run.ts";
-import { perform } from "./perform.ts";
 import type { JobContext } from "./requests.ts";
 
 /** The argument passed to a job's function. */

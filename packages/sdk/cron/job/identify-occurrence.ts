@@ -1,13 +1,13 @@
-import { checkMs } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
-import { DAY_MS } from "../../runs/check.ts";
+import { checkMs } from "../../core/validate.ts";
+import { DAY_MS } from "../../runs/validate.ts";
 import { deriveTime, MAX_DEFAULT_SKEW_MS, MAX_TYPICAL_DELAY_MS, matchTime } from "../schedule/derive-time.ts";
 import { namedOccurrence, type Occurrence, occurrenceAt, occurrenceOfTick } from "../schedule/occurrence.ts";
-import { occurrenceInOtherZone } from "../schedule/other-zone.ts";
 import { repeatsAfterMs } from "../schedule/repeated-hour.ts";
 import { parseSchedule, type Schedule } from "../schedule/schedule.ts";
+import { occurrenceInOtherZone } from "../schedule/unknown-time-zone.ts";
+import type { Origin } from "./delivery-origin.ts";
 import type { CronRunOptions } from "./options.ts";
-import type { Origin } from "./origin.ts";
 
 export interface Delivery {
   readonly occurrence: Occurrence;

@@ -1,6 +1,6 @@
 import type { RunResult } from "../../runs/attempt/plan.ts";
-import { MINUTE_MS } from "../../runs/check.ts";
 import { decodeResult } from "../../runs/results/result.ts";
+import { MINUTE_MS } from "../../runs/validate.ts";
 import type { ParsedRun } from "./parse-run.ts";
 
 interface Named {

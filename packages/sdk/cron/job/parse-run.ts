@@ -1,8 +1,9 @@
-import { checkFlag, checkKnown, checkMetadata, checkMs, checkWhole } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
+import { checkFlag, checkKnown, checkMetadata, checkMs, checkWhole } from "../../core/validate.ts";
 import { COMMON_OPTIONS, parsePlan } from "../../runs/attempt/options.ts";
 import type { Backoff, Plan } from "../../runs/attempt/plan.ts";
 import { JOB_START_MS } from "../../runs/attempt/retry-window.ts";
+import { jobLock, taskLock } from "../../runs/commands/keys.ts";
 import {
   checkFunction,
   checkJob,
@@ -11,14 +12,13 @@ import {
   HOUR_MS,
   MINUTE_MS,
   TASK_LIMITS,
-} from "../../runs/check.ts";
-import { jobLock, taskLock } from "../../runs/commands/keys.ts";
+} from "../../runs/validate.ts";
 import { legacyTask } from "../schedule/legacy.ts";
 import type { JobTask } from "../schedule/occurrence.ts";
 import { defaultKeepMs } from "../schedule/retention.ts";
-import { type Delivery, identify } from "./identify.ts";
+import type { Origin } from "./delivery-origin.ts";
+import { type Delivery, identify } from "./identify-occurrence.ts";
 import { type CronRunOptions, JOB_OPTIONS } from "./options.ts";
-import type { Origin } from "./origin.ts";
 
 const MIN_KEEP_MS = MINUTE_MS;
 const DEFAULT_ROUNDS = 3;

@@ -10,7 +10,7 @@
 --@acknowledged recordedWithRelease
 local FastPath = require('locks.fast-path')
 local Finish = require('jobs.finish')
-local Form = require('locks.form')
+local Form = require('locks.delimited')
 local Lock = require('locks.lock')
 local Notifications = require('locks.notifications')
 local Release = require('locks.release')

@@ -9,7 +9,7 @@
 -- Must be atomic, or an attempt could start midway. The record is kept so that delayed requests are still
 -- rejected.
 local Clock = require('locks.clock')
-local Form = require('locks.form')
+local Form = require('locks.delimited')
 local Job = require('jobs.job')
 local Runs = require('jobs.runs')
 local Task = require('runs.task')

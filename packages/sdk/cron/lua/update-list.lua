@@ -7,7 +7,7 @@
 -- reply if "add" adds a new name to a long list, some listed names to check for expiration; otherwise none
 --
 -- Must be atomic so that the list always has a TTL.
-local Form = require('locks.form')
+local Form = require('locks.delimited')
 local Listing = require('jobs.listing')
 local Ttl = require('runs.ttl')
 

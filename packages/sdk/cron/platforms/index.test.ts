@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { identify } from "../job/identify.ts";
+import { identify } from "../job/identify-occurrence.ts";
 import type { CronRunOptions } from "../job/options.ts";
 import {
   fromCloudflare,

@@ -1,6 +1,6 @@
+export type { CloudflareContext } from "./cloudflare/background-work.ts";
 export { type CloudflareJob, cloudflareCron } from "./cloudflare/handler.ts";
 export { type CloudflareTrigger, fromCloudflare } from "./cloudflare/occurrence.ts";
-export type { CloudflareContext } from "./cloudflare/work.ts";
 export { fromDeno } from "./deno.ts";
 export { type LambdaContext, withEventBridge } from "./eventbridge/handler.ts";
 export { fromEventBridge, type ScheduledEvent } from "./eventbridge/occurrence.ts";

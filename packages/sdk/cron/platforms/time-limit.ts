@@ -3,7 +3,7 @@ import { sleep } from "../../core/clock.ts";
 import { type Clock, HoldfastError } from "../../core/index.ts";
 import { longestHoldMs, splitBudget } from "../../runs/attempt/budget.ts";
 import type { CommonOptions } from "../../runs/attempt/options.ts";
-import { DAY_MS } from "../../runs/check.ts";
+import { DAY_MS } from "../../runs/validate.ts";
 
 /**
  * Time reserved to stop the function and record the result. A short time limit gets a smaller margin, because the work

@@ -1,7 +1,7 @@
 import { invalid } from "../../core/errors.ts";
-import { HOUR_MS, MINUTE_MS } from "../../runs/check.ts";
+import { HOUR_MS, MINUTE_MS } from "../../runs/validate.ts";
 import type { Schedule } from "./schedule.ts";
-import { createTimes, type Times } from "./times.ts";
+import { createTimes, type Times } from "./scheduled-times.ts";
 
 /** A run that starts later than this was started manually, retried, or fired in another time zone. */
 export const MAX_TYPICAL_DELAY_MS = HOUR_MS;

@@ -1,7 +1,7 @@
 import { invalid } from "../../core/errors.ts";
-import { checkOneOf } from "../../runs/check.ts";
+import { checkOneOf } from "../../runs/validate.ts";
 import { type Field, translateCron, translateQuartz, WEEKDAY } from "./fields.ts";
-import { tidy } from "./tidy.ts";
+import { tidy } from "./normalize.ts";
 
 /**
  * How to interpret a cron expression.

@@ -1,5 +1,5 @@
 import { invalid } from "../../core/errors.ts";
-import { tidy } from "./tidy.ts";
+import { tidy } from "./normalize.ts";
 
 const DATE = /^\d{4}-\d\d-\d\d$/;
 /**

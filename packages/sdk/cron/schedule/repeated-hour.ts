@@ -1,4 +1,4 @@
-import { MINUTE_MS } from "../../runs/check.ts";
+import { MINUTE_MS } from "../../runs/validate.ts";
 
 /** The amounts by which time zones set their clocks back. */
 const SHIFTS_MS = [30 * MINUTE_MS, 60 * MINUTE_MS, 120 * MINUTE_MS];

@@ -1,5 +1,5 @@
-import { DAY_MS, TASK_LIMITS } from "../../runs/check.ts";
 import type { BeginAsk } from "../../runs/commands/task-commands.ts";
+import { DAY_MS, TASK_LIMITS } from "../../runs/validate.ts";
 import { parseStored, type Schedule, timesBetween } from "./schedule.ts";
 
 const MIN_OCCURRENCE_KEEP_MS = 7 * DAY_MS;

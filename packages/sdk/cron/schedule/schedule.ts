@@ -9,8 +9,8 @@ import {
   type ScheduleDialect,
   toCroner,
 } from "./expression.ts";
+import { createTimes, type Times } from "./scheduled-times.ts";
 import { checkZone } from "./time-zone.ts";
-import { createTimes, type Times } from "./times.ts";
 
 /** When a job is due: a cron expression in a time zone. */
 export interface Schedule extends Times {

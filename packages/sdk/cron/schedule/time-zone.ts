@@ -1,5 +1,5 @@
 import { invalid } from "../../core/errors.ts";
-import { tidy } from "./tidy.ts";
+import { tidy } from "./normalize.ts";
 
 /** IANA names that look like abbreviations but are unambiguous. */
 const SHORT_NAMES = /^(utc|gmt|uct|zulu|cet|eet|met|wet|hst|prc|roc|rok|gb|nz|eire|iran|cuba)$/i;

@@ -1,4 +1,4 @@
-import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../runs/check.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../runs/validate.ts";
 import { deriveFiring } from "./derive-time.ts";
 import type { Occurrence } from "./occurrence.ts";
 import { type Schedule, timesBetween } from "./schedule.ts";

@@ -1,5 +1,5 @@
-import { MINUTE_MS } from "../../runs/check.ts";
 import type { JobHistory, RunRecord } from "../../runs/commands/task-commands.ts";
+import { MINUTE_MS } from "../../runs/validate.ts";
 import { MAX_TYPICAL_DELAY_MS } from "../schedule/derive-time.ts";
 import { parseStored, type Schedule } from "../schedule/schedule.ts";
 

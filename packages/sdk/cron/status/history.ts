@@ -1,9 +1,9 @@
-import { checkKnown, checkWhole } from "../../core/check.ts";
 import type { RunOptions } from "../../core/store/store.ts";
-import { checkJob, TASK_LIMITS } from "../../runs/check.ts";
+import { checkKnown, checkWhole } from "../../core/validate.ts";
 import { newerFormatError } from "../../runs/commands/replies.ts";
 import type { RunRecord, TaskRecord } from "../../runs/commands/task-commands.ts";
 import type { Context } from "../../runs/context.ts";
+import { checkJob, TASK_LIMITS } from "../../runs/validate.ts";
 import { legacyTask } from "../schedule/legacy.ts";
 import { type JobTask, namedOccurrence } from "../schedule/occurrence.ts";
 

@@ -1,7 +1,7 @@
-import { checkKnown } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
-import { checkJob, checkText, TASK_LIMITS } from "../../runs/check.ts";
+import { checkKnown } from "../../core/validate.ts";
 import type { Context } from "../../runs/context.ts";
+import { checkJob, checkText, TASK_LIMITS } from "../../runs/validate.ts";
 import { RECENT_RUNS } from "./due.ts";
 import { type JobStatus, jobStatus } from "./status.ts";
 

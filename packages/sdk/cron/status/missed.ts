@@ -1,10 +1,10 @@
-import { checkKnown, checkMs } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
 import type { RunOptions } from "../../core/index.ts";
-import { checkJob, DAY_MS, TASK_LIMITS } from "../../runs/check.ts";
+import { checkKnown, checkMs } from "../../core/validate.ts";
 import type { JobHistory, RunRecord, TaskRecord } from "../../runs/commands/task-commands.ts";
 import { chunk, TASKS_PER_SCRIPT } from "../../runs/commands/task-reader.ts";
 import type { Context } from "../../runs/context.ts";
+import { checkJob, DAY_MS, TASK_LIMITS } from "../../runs/validate.ts";
 import type { ScheduleDialect } from "../schedule/expression.ts";
 import { parseSchedule, parseStored, type Schedule, timesBetween } from "../schedule/schedule.ts";
 import { allowedDelayMs, runTime, showsSuccess } from "./due.ts";

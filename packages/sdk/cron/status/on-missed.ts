@@ -1,7 +1,7 @@
 import type { RunOptions } from "../../core/index.ts";
-import { TASK_LIMITS } from "../../runs/check.ts";
 import type { JobHistory, RunRecord } from "../../runs/commands/task-commands.ts";
 import type { Context } from "../../runs/context.ts";
+import { TASK_LIMITS } from "../../runs/validate.ts";
 import type { JobTask } from "../schedule/occurrence.ts";
 import { LISTED_AS_MISSED_MS } from "../schedule/retention.ts";
 import { type Schedule, timesBetween } from "../schedule/schedule.ts";

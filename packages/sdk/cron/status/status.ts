@@ -1,5 +1,5 @@
-import { DAY_MS, MAX_EARLY_MS } from "../../runs/check.ts";
 import type { JobHistory, RunRecord } from "../../runs/commands/task-commands.ts";
+import { DAY_MS, MAX_EARLY_MS } from "../../runs/validate.ts";
 import { parseStored, type Schedule } from "../schedule/schedule.ts";
 import { allowedDelayMs, hasStarted, runTime, showsSuccess } from "./due.ts";
 

@@ -1,6 +1,6 @@
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from "node:http";
 import type { NotInferred } from "../../runs/no-infer.ts";
-import { checkHandler, createGuard } from "../guard.ts";
+import { checkHandler, createGuard } from "../idempotency.ts";
 import { handleOnNode, type NodeHandler, type NodeOptions } from "../node/handle.ts";
 import type { ParsedRequest } from "../node/request.ts";
 import { idempotentRun } from "../run.ts";

@@ -1,14 +1,14 @@
 import type { NotInferred } from "../../runs/no-infer.ts";
 import { correctEncoding } from "../fetched-response.ts";
-import { checkHandler, createGuard } from "../guard.ts";
+import { checkHandler, createGuard } from "../idempotency.ts";
 import { findInnerRequest, recordResponse, supersede } from "../nesting.ts";
 import type { IdempotentOptions } from "../options.ts";
 import { Problem } from "../problem.ts";
 import { describeBody } from "../request.ts";
 import { setRun } from "../run.ts";
 import { platformOf, requestOf, type WithPlainRequest, withRequest } from "./arguments.ts";
-import { copyRequest, readBytes } from "./copies.ts";
-import { followHandler } from "./follow-handler.ts";
+import { copyRequest, readBytes } from "./clone-request.ts";
+import { followHandler } from "./track-handler.ts";
 
 /**
  * Wraps a fetch handler to run once per `Idempotency-Key`. The handler's arguments are unchanged. The first must be a

@@ -2,19 +2,19 @@ import type { Context, Env, MiddlewareHandler, Next } from "hono";
 import type { StatusCode } from "hono/utils/http-status";
 import type { OnceCall } from "../../once/options.ts";
 import { withResolvers } from "../../runs/with-resolvers.ts";
-import { createGuard, type Guard } from "../guard.ts";
+import { createGuard, type Guard } from "../idempotency.ts";
 import { findInnerRequest, recordResponse } from "../nesting.ts";
 import type { RequestRules } from "../options.ts";
 import { type IdempotentRun, setRun } from "../run.ts";
 import { withheld } from "../stored-response.ts";
 import { afterCollecting } from "../time-limit.ts";
 import { type DefaultStoreOptions, platformOf, type StoreOptions } from "./connection.ts";
-import { type Handling, startHandling } from "./follow/handling.ts";
-import { readHeaders } from "./follow/late-headers.ts";
-import { realContext } from "./follow/mounted.ts";
-import { asRefusal, dropResponse, Refusal } from "./refusal.ts";
+import { asRefusal, dropResponse, Refusal } from "./rejection.ts";
 import { chooseWhatToStore } from "./remember.ts";
 import { readBody } from "./request-body.ts";
+import { readHeaders } from "./tracking/late-headers.ts";
+import { realContext } from "./tracking/mounted-apps.ts";
+import { type Handling, startHandling } from "./tracking/track-handler.ts";
 
 /** Options for storing responses and identifying requests. */
 export type IdempotencyOptions<E extends Env = Env> = RequestRules<[c: Context<E>]> &

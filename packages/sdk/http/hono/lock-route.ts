@@ -1,22 +1,22 @@
 import type { Context, Env, MiddlewareHandler, Next } from "hono";
-import { checkKnown, checkMs } from "../../core/check.ts";
 import { sleep, systemClock } from "../../core/clock.ts";
 import { invalid } from "../../core/errors.ts";
 import { type Lease, LockLostError } from "../../core/index.ts";
 import { createMutexesFor } from "../../core/kinds/mutexes.ts";
 import { actualLossSignal } from "../../core/lease/actual-loss.ts";
-import { beginWork } from "../../core/lease/begin-work.ts";
+import { beginWork } from "../../core/lease/start-callback.ts";
 import type { AcquireOptions } from "../../core/mutex/index.ts";
+import { checkKnown, checkMs } from "../../core/validate.ts";
 import { withResolvers } from "../../runs/with-resolvers.ts";
 import { type ConnectionOptions, clientFor } from "../connection.ts";
 import { problemFor, responseToDisconnected } from "../problem.ts";
 import { briefly, checkTimeout, withTimeout } from "../time-limit.ts";
 import { type DefaultStoreOptions, platformOf, type StoreOptions, waitUntilOf } from "./connection.ts";
-import { discardBody, isTaken } from "./follow/body-end.ts";
-import { type Handling, startHandling } from "./follow/handling.ts";
-import { realContext } from "./follow/mounted.ts";
-import { asRefusal, dropResponse, refusalBeforeHandler } from "./refusal.ts";
+import { asRefusal, dropResponse, refusalBeforeHandler } from "./rejection.ts";
 import { sendUnderLock } from "./send-under-lock.ts";
+import { discardBody, isTaken } from "./tracking/body-end.ts";
+import { realContext } from "./tracking/mounted-apps.ts";
+import { type Handling, startHandling } from "./tracking/track-handler.ts";
 
 interface Settings {
   /** Lease duration, renewed until the response ends. Range: 10 to 86,400,000 ms. Default: 30,000. */

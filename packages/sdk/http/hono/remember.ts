@@ -5,12 +5,12 @@ import { isStream } from "../bodies.ts";
 import { correctEncoding } from "../fetched-response.ts";
 import { bringsStatus, freesKey, type StoredOutcome, type StoreRules } from "../remember.ts";
 import { INTERRUPTED, readResponse, type StoredParts, type StoredResponse } from "../stored-response.ts";
-import { discardBody, watchEnd } from "./follow/body-end.ts";
-import { replaceWithCopy } from "./follow/context-writes.ts";
-import type { HandlingEnd } from "./follow/handling.ts";
-import { isHttpException } from "./follow/step-run.ts";
-import { isRefusalBeforeHandler, Refusal } from "./refusal.ts";
+import { isRefusalBeforeHandler, Refusal } from "./rejection.ts";
 import { splitBody } from "./split-body.ts";
+import { discardBody, watchEnd } from "./tracking/body-end.ts";
+import { replaceWithCopy } from "./tracking/context-writes.ts";
+import { isHttpException } from "./tracking/step-run.ts";
+import type { HandlingEnd } from "./tracking/track-handler.ts";
 
 // Chooses the response to store: `c.res`, unless the client got something other than the handler's response.
 

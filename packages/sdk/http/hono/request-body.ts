@@ -2,7 +2,7 @@ import type { Context } from "hono";
 import { HoldfastError } from "../../core/errors.ts";
 import type { Bytes } from "../bodies.ts";
 import { type BodyLimits, bodyTooLarge, describeBody, fieldsOf, type RequestBody } from "../request.ts";
-import { takeBody } from "./take-body.ts";
+import { takeBody } from "./buffer-body.ts";
 
 /** Later handlers can read the body again. */
 export async function readBody(c: Context, limits: BodyLimits): Promise<RequestBody> {

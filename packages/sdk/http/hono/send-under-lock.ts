@@ -4,9 +4,9 @@ import { BodyRelay } from "../../core/calls/body-relay.ts";
 import { copyOf, isChunked, partsToCopy } from "../../core/calls/fetched-body.ts";
 import { isStream, readUpTo } from "../bodies.ts";
 import { briefly } from "../time-limit.ts";
-import { trackEnd } from "./follow/body-end.ts";
-import { replaceWithCopy } from "./follow/context-writes.ts";
-import { isSameResponse } from "./follow/step-run.ts";
+import { trackEnd } from "./tracking/body-end.ts";
+import { replaceWithCopy } from "./tracking/context-writes.ts";
+import { isSameResponse } from "./tracking/step-run.ts";
 
 /** Responses up to this size are buffered. If the lock is lost during buffering, the client can still get a 503. */
 const COLLECTED_BYTES = 65_536;

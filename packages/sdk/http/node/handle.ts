@@ -1,13 +1,13 @@
 import type { OutgoingHttpHeaders } from "node:http";
 import { withResolvers } from "../../runs/with-resolvers.ts";
-import type { Guard } from "../guard.ts";
+import type { Guard } from "../idempotency.ts";
 import type { IdempotentOptions } from "../options.ts";
 import { Problem } from "../problem.ts";
 import { idempotentRun, setRun } from "../run.ts";
-import { followHandler, type NodeCall, type NodeWork } from "./follow-handler.ts";
-import { toHeaders } from "./head.ts";
 import { describeParsed, headOf, type ParsedRequest } from "./request.ts";
+import { toHeaders } from "./response-head.ts";
 import { bufferResponse, outputOf, send, sendInstead } from "./send.ts";
+import { followHandler, type NodeCall, type NodeWork } from "./track-handler.ts";
 
 /** A handler whose types are inferred from its route, so no framework has to be imported. */
 // biome-ignore lint/suspicious/noExplicitAny: any other type would have to match the framework's types

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from "node:http";
 import type { Bytes } from "../bodies.ts";
 import { bodyTooLarge } from "../request.ts";
-import { hasAllArrived } from "./keep-body.ts";
+import { hasAllArrived } from "./preserve-request-body.ts";
 
 /**
  * Reads an unparsed body and puts it back for the handler.

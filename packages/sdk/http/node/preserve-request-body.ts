@@ -1,5 +1,5 @@
 import type { IncomingMessage } from "node:http";
-import { overlay } from "./overlay.ts";
+import { overlay } from "./override-members.ts";
 
 // When the client disconnects, Node discards an unread body and parsers skip the request. The handler would then fail
 // even though the whole request arrived, and its error response would use up the key.

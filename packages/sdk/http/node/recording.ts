@@ -2,11 +2,11 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Readable } from "node:stream";
 import { withResolvers } from "../../runs/with-resolvers.ts";
 import type { Bytes } from "../bodies.ts";
-import { followStream } from "./follow-stream.ts";
-import { type Head, readHead } from "./head.ts";
-import { keepOpen } from "./keep-open.ts";
-import { overlay, showSpare, spareOf } from "./overlay.ts";
+import { keepOpen } from "./keep-response-open.ts";
+import { overlay, showSpare, spareOf } from "./override-members.ts";
+import { type Head, readHead } from "./response-head.ts";
 import { callBack, type Output, withoutCallback } from "./send.ts";
+import { followStream } from "./track-stream.ts";
 
 // Node handlers write their response, whereas fetch handlers return one. Each call is forwarded unchanged, and whatever
 // Node accepts is recorded. Only the call that ends the response is delayed until the response is stored.

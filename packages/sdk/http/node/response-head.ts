@@ -1,5 +1,5 @@
 import type { OutgoingHttpHeaders, ServerResponse } from "node:http";
-import { headersOf } from "./overlay.ts";
+import { headersOf } from "./override-members.ts";
 
 /** The response status and headers the app set. Node may still reject them. */
 export interface Head {

@@ -1,5 +1,5 @@
 import type { OutgoingHttpHeaders, ServerResponse } from "node:http";
-import { overlay, showSpare, spareOf } from "./overlay.ts";
+import { overlay, showSpare, spareOf } from "./override-members.ts";
 
 /** The methods that all response output passes through. Middleware may also override them on the response object. */
 export type Output = Record<"writeHead" | "write" | "end", (...args: unknown[]) => unknown>;

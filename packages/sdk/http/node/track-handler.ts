@@ -14,11 +14,11 @@ import {
 import { type Kept, readResponse } from "../stored-response.ts";
 import { afterCollecting } from "../time-limit.ts";
 import { followAwaitedReply } from "./awaited-reply.ts";
-import { toHeaders } from "./head.ts";
-import { followLastAct } from "./last-act.ts";
-import { overlay } from "./overlay.ts";
-import { watchStatus } from "./own-status.ts";
+import { watchStatus } from "./handler-status.ts";
+import { followLastAct } from "./last-action.ts";
+import { overlay } from "./override-members.ts";
 import { type Recorded, record } from "./recording.ts";
+import { toHeaders } from "./response-head.ts";
 import type { Output } from "./send.ts";
 
 // A Node handler's work lasts until its response ends, even if the client disconnects. The response is stored unless it

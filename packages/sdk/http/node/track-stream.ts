@@ -2,9 +2,9 @@ import type { EventEmitter } from "node:events";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
 import { withResolvers } from "../../runs/with-resolvers.ts";
-import { keepBody } from "./keep-body.ts";
-import type { KeptOpen } from "./keep-open.ts";
-import { overlay } from "./overlay.ts";
+import type { KeptOpen } from "./keep-response-open.ts";
+import { overlay } from "./override-members.ts";
+import { keepBody } from "./preserve-request-body.ts";
 
 // `keepOpen` hides a client's disconnect from the handler. But a streaming handler may keep running until its client
 // disconnects, so this module reveals the disconnect after a grace period.

@@ -1,6 +1,6 @@
 import { storedChannel } from "../../core/commands/channels.ts";
+import { workScripts } from "../../core/commands/piggyback.ts";
 import { decodeInteger, list, malformedReplyError, text } from "../../core/commands/replies.ts";
-import { workScripts } from "../../core/commands/work.ts";
 import type { Emit } from "../../core/events.ts";
 import type { Reply, Store } from "../../core/index.ts";
 import { type CombinedCommands, decodeFinishWithRelease } from "../../runs/commands/combined-commands.ts";

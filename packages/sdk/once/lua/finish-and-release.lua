@@ -10,7 +10,7 @@
 -- Combined to save a round trip. The record is written first because the next holder must see it.
 --@acknowledged recordedWithRelease
 local FastPath = require('locks.fast-path')
-local Form = require('locks.form')
+local Form = require('locks.delimited')
 local Holders = require('locks.holders')
 local Lock = require('locks.lock')
 local Notifications = require('locks.notifications')

@@ -10,7 +10,7 @@
 -- Atomic because an attempt could start between the check and the write.
 --@acknowledged forgotten
 local Clock = require('locks.clock')
-local Recent = require('locks.recent')
+local Recent = require('locks.recent-attempts')
 local Task = require('runs.task')
 
 local call_id = ARGV[1]

@@ -1,5 +1,5 @@
-import { checkWhole } from "../../core/check.ts";
 import { invalid } from "../../core/errors.ts";
+import { checkWhole } from "../../core/validate.ts";
 
 /** How a call spends `maxRequests`. Without a limit, each share is `Infinity`. */
 export interface RequestBudget {

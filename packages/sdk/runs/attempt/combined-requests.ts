@@ -4,8 +4,8 @@ import {
   releaseWith,
   supportsWork,
   tryAcquireWith,
-} from "../../core/calls/work.ts";
-import type { ReleaseArguments } from "../../core/commands/work.ts";
+} from "../../core/calls/piggyback.ts";
+import type { ReleaseArguments } from "../../core/commands/piggyback.ts";
 import { hasCode } from "../../core/errors.ts";
 import type { Lease, RunOptions } from "../../core/index.ts";
 import { isWorkerd } from "../../core/request-scope.ts";

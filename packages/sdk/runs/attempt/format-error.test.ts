@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { TASK_LIMITS } from "../check.ts";
-import { errorText } from "./error-text.ts";
+import { TASK_LIMITS } from "../validate.ts";
+import { errorText } from "./format-error.ts";
 
 const because = (message: string, cause: unknown) => new Error(message, { cause });
 const withCode = (error: Error, code: string) => Object.assign(error, { code });

@@ -1,5 +1,5 @@
-import { TASK_LIMITS } from "../check.ts";
 import { isResponse } from "../results/response-rule.ts";
+import { TASK_LIMITS } from "../validate.ts";
 import { keepPlainWords, redactSecrets } from "./redact.ts";
 
 // Formats an error for a job or key record as a single string that every version can read. The error's causes are

@@ -1,8 +1,8 @@
-import { checkMs, checkSignal, checkWhole } from "../../core/check.ts";
 import { LIMITS } from "../../core/limits.ts";
-import { DAY_MS, HOUR_MS, TASK_LIMITS } from "../check.ts";
+import { checkMs, checkSignal, checkWhole } from "../../core/validate.ts";
 import { taskLock } from "../commands/keys.ts";
 import type { Task } from "../commands/task-commands.ts";
+import { DAY_MS, HOUR_MS, TASK_LIMITS } from "../validate.ts";
 import { splitBudget, ttlWithin } from "./budget.ts";
 import type { Plan } from "./plan.ts";
 

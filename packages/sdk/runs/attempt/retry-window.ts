@@ -1,5 +1,5 @@
 import { type Clock, instant, msUntil } from "../../core/clock.ts";
-import { LAST_TRY_MS } from "../../core/store/schedule.ts";
+import { LAST_TRY_MS } from "../../core/store/retry-schedule.ts";
 import type { RunOptions } from "../../core/store/store.ts";
 import type { Plan } from "./plan.ts";
 

@@ -1,10 +1,10 @@
-import { malformedReplyError } from "../../core/commands/replies.ts";
 import type {
   AcquireArguments,
   AcquiredWith,
   ReleaseArguments,
   ReleasedWith,
-} from "../../core/commands/work.ts";
+} from "../../core/commands/piggyback.ts";
+import { malformedReplyError } from "../../core/commands/replies.ts";
 import type { Reply, RunOptions } from "../../core/index.ts";
 import { newerFormatError } from "./replies.ts";
 import type { FinishReply } from "./task-commands.ts";

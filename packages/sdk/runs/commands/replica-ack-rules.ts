@@ -1,6 +1,6 @@
 import type { Script } from "../../core/index.ts";
 
-// Identifies replies whose writes must survive a failover. See `acknowledged.ts` in holdfast.
+// Identifies replies whose writes must survive a failover. See `replica-ack-rules.ts` in holdfast.
 
 type Rule = NonNullable<Script["acknowledged"]>;
 
@@ -20,7 +20,7 @@ export const forgotten: Rule = (reply) => Array.isArray(reply) && reply[0] === "
 
 /**
  * A script that also acquires or releases the lock returns a pair: the lock's reply, then the task's. See
- * `core/commands/work.ts`.
+ * `core/commands/piggyback.ts`.
  */
 export const beganWithLock: Rule = (reply, args) => Array.isArray(reply) && began(reply[1] ?? null, args);
 

@@ -12,7 +12,7 @@
 --
 -- Runs atomically so the records form a consistent snapshot.
 local Clock = require('locks.clock')
-local Form = require('locks.form')
+local Form = require('locks.delimited')
 local Task = require('runs.task')
 
 local with_results = ARGV[1] == '1'

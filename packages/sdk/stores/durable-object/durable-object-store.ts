@@ -1,11 +1,11 @@
 import { onAbort } from "../../core/abort.ts";
 import { systemClock } from "../../core/clock.ts";
+import { DEFAULT_NAMESPACE } from "../../core/store/env-vars.ts";
 import { withRetries } from "../../core/store/retry.ts";
 import { DEFAULT_POLICY } from "../../core/store/retry-options.ts";
 import type { RunOptions, Store } from "../../core/store/store.ts";
 import { type ListenEvents, subscribeBy } from "../../core/store/subscribe.ts";
 import { withTimeLimit } from "../../core/store/time-limit.ts";
-import { DEFAULT_NAMESPACE } from "../../core/store/variables.ts";
 import { commandStore } from "../memory/client/command-store.ts";
 import type { Call } from "../memory/commands.ts";
 import { checkBinding, explain, isQuotaFailure, readFailure, wrongAnswer } from "./failures.ts";

@@ -14,14 +14,14 @@ import { acquireAndBegin, finishAndRelease, withdrawStart } from "./jobs/once.ts
 import { look, readHistory, readJobs } from "./jobs/read.ts";
 import { removeJob } from "./jobs/remove.ts";
 import { forget, reopen } from "./jobs/reset.ts";
-import { readRunning } from "./jobs/running.ts";
+import { readRunning } from "./jobs/running-attempt.ts";
 import { latch } from "./latch.ts";
 import { acquire } from "./lock/acquire.ts";
 import { acquireAll } from "./lock/acquire-all.ts";
+import { forceRelease, resize } from "./lock/admin.ts";
 import { inspect, summarize } from "./lock/inspect.ts";
 import { cancel, convert, type Extension, extend, release } from "./lock/leases.ts";
 import { findLock } from "./lock/lock.ts";
-import { forceRelease, resize } from "./lock/operate.ts";
 import { acquireAndRead, writeAndRelease } from "./update.ts";
 
 /**

@@ -1,8 +1,8 @@
-import { checkKnown } from "../../core/check.ts";
 import { type Clock, checkClock } from "../../core/clock.ts";
 import { isWorkerd } from "../../core/request-scope.ts";
 import type { StoreWithClock } from "../../core/store/shared-clock.ts";
 import type { Store } from "../../core/store/store.ts";
+import { checkKnown } from "../../core/validate.ts";
 import { commandStore } from "./client/command-store.ts";
 import { execute } from "./commands.ts";
 import { createDatabase, type MemoryDatabase } from "./database/database.ts";

@@ -1,7 +1,7 @@
 import type { AcquireMode } from "../../core/commands/lease-commands.ts";
+import type { AcquiredWith, ReleasedWith } from "../../core/commands/piggyback.ts";
 import type { Claim } from "../../core/commands/target.ts";
 import type { ValueRead, ValueWrite, WriteStatus } from "../../core/commands/value-commands.ts";
-import type { AcquiredWith, ReleasedWith } from "../../core/commands/work.ts";
 import { openTable, type Step } from "./database/database.ts";
 import type { Table } from "./database/table.ts";
 import { values } from "./guard.ts";

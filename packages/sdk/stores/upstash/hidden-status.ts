@@ -1,5 +1,5 @@
 import { systemClock } from "../../core/clock.ts";
-import { fetchText, postRequest } from "../../core/store/exchange.ts";
+import { fetchText, postRequest } from "../../core/store/http-request.ts";
 import { isProxyError } from "../../core/store/server-error.ts";
 
 /** A proxy may use one message for different statuses, so a status only applies while its message keeps coming. */

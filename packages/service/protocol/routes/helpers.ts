@@ -1,7 +1,7 @@
 import { REFUSAL_REASONS } from "@holdfast/sdk/internal";
 import { createRoute, type RouteConfig, z } from "@hono/zod-openapi";
-import { PROBLEMS, type ProblemBody, type ProblemCode, type Scope, WAIT_FIELDS } from "../plain.ts";
-import { duration, lockName, token } from "../values.ts";
+import { duration, lockName, token } from "../common-schemas.ts";
+import { PROBLEMS, type ProblemBody, type ProblemCode, type Scope, WAIT_FIELDS } from "../shared-types.ts";
 
 /**
  * Defines a route, deriving error responses from its security requirements and inputs.

@@ -1,4 +1,4 @@
-import type { Scope } from "../plain.ts";
+import type { Scope } from "../shared-types.ts";
 import { jobRoutes } from "./jobs.ts";
 import { lockRoutes } from "./locks.ts";
 import { operationRoutes } from "./operations.ts";

@@ -1,6 +1,6 @@
 import * as jobs from "../jobs.ts";
 import * as tasks from "../tasks.ts";
-import { body, json, needs, route } from "./parts.ts";
+import { body, json, needs, route } from "./helpers.ts";
 
 export const jobRoutes = {
   beginTask: route(

@@ -1,7 +1,7 @@
-import * as acquiring from "../acquiring.ts";
-import * as holding from "../holding.ts";
-import * as looking from "../looking.ts";
-import { body, idempotent, json, name, needs, route } from "./parts.ts";
+import * as acquiring from "../acquire.ts";
+import * as looking from "../inspect.ts";
+import * as holding from "../leases.ts";
+import { body, idempotent, json, name, needs, route } from "./helpers.ts";
 
 export const lockRoutes = {
   acquire: route("post", "/v1/locks/{name}/acquire", "acquireLock", "Acquire a lock", {

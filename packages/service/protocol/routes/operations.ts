@@ -1,10 +1,10 @@
 import { z } from "@hono/zod-openapi";
 import * as accounts from "../accounts.ts";
 import * as history from "../history.ts";
-import * as holding from "../holding.ts";
-import * as looking from "../looking.ts";
-import * as watching from "../watching.ts";
-import { ALWAYS, body, json, needs, route, stream } from "./parts.ts";
+import * as looking from "../inspect.ts";
+import * as holding from "../leases.ts";
+import * as watching from "../watch.ts";
+import { ALWAYS, body, json, needs, route, stream } from "./helpers.ts";
 
 export const operationRoutes = {
   health: route("get", "/healthz", "getHealth", "Check whether the service can accept requests", {

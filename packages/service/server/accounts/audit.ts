@@ -1,5 +1,5 @@
 import type { AuditEntry } from "../../protocol/index.ts";
-import { inBackground } from "../context.ts";
+import { inBackground } from "../background.ts";
 import type { Handler, ServiceContext } from "../instance/context.ts";
 import { awaitReply, findField, readStored } from "../instance/database.ts";
 import { mapPerService } from "../instance/service.ts";
@@ -7,7 +7,7 @@ import { tenantContext } from "../instance/tenant.ts";
 import type { Principal } from "../options/options.ts";
 import { Problem } from "../problem.ts";
 import { keyIdIn } from "./key-records.ts";
-import { mayName } from "./rights.ts";
+import { mayName } from "./permissions.ts";
 
 /** The audit log records privileged actions, without secrets, in one stream per tenant with size and time limits. */
 

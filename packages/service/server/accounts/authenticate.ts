@@ -9,7 +9,7 @@ import { invalidToken, noToken, Problem } from "../problem.ts";
 import { looksLikeJwt, verifyJwt } from "./jwt.ts";
 import { lookUpKey } from "./key-cache.ts";
 import { type KeyRecord, keyIdIn } from "./key-records.ts";
-import { inTenant, TENANT_HEADER } from "./rights.ts";
+import { inTenant, TENANT_HEADER } from "./permissions.ts";
 
 /** No API key is this long, and HTTP servers reject headers with longer tokens. */
 const MAX_TOKEN_LENGTH = 8192;

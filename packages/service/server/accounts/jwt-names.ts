@@ -3,7 +3,7 @@ import { lockName, prefix } from "../../protocol/index.ts";
 import type { CheckedIssuer } from "../options/jwt.ts";
 import type { Principal } from "../options/options.ts";
 import { Problem } from "../problem.ts";
-import { commonPrefix, mayPrefix } from "./rights.ts";
+import { commonPrefix, mayPrefix } from "./permissions.ts";
 
 const MAX_PREFIXES = 20;
 const MAX_NAMES = 100;

@@ -16,7 +16,7 @@ import type { Service } from "../instance/service.ts";
 import { perService } from "../instance/service.ts";
 import type { CheckedIssuer } from "../options/jwt.ts";
 import type { Principal } from "../options/options.ts";
-import { describeFetchError, describeResponse } from "../outbound.ts";
+import { describeFetchError, describeResponse } from "../outbound-errors.ts";
 import { invalidToken, Problem } from "../problem.ts";
 import { readAllowedNames } from "./jwt-names.ts";
 

@@ -17,8 +17,8 @@ import {
   putKey,
   removeKeys,
 } from "./key-records.ts";
-import { lastUses } from "./key-uses.ts";
-import { checkTenantFits, findMissingRight, foreignTenant, grantable } from "./rights.ts";
+import { lastUses } from "./last-used.ts";
+import { checkTenantFits, findMissingRight, foreignTenant, grantable } from "./permissions.ts";
 
 /** Per-tenant limit, so no tenant can fill the shared database. */
 const MAX_KEYS = 1000;

@@ -1,4 +1,4 @@
-import { inBackground } from "../context.ts";
+import { inBackground } from "../background.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { awaitReply } from "../instance/database.ts";
 import type { Service } from "../instance/service.ts";

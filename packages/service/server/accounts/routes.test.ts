@@ -4,7 +4,7 @@ import { latchChannel } from "@holdfast/sdk/commands";
 import { createCron } from "@holdfast/sdk/cron";
 import { beforeAll, describe, expect, test } from "vitest";
 import { type CreateKeyRequest, routes, scopeOf } from "../../protocol/index.ts";
-import { SCOPES } from "../../protocol/plain.ts";
+import { SCOPES } from "../../protocol/shared-types.ts";
 import { type Caller, callerOf, OPERATOR, type TestOptions, testService } from "../test-service.ts";
 
 // Tests every route with every kind of restricted key, against the table in docs/guides/service/accounts.md.

@@ -4,7 +4,7 @@ import type { AddressInfo } from "node:net";
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from "vitest";
 import type { LockEventBody } from "../../protocol/index.ts";
 import type { SeenJob } from "../inventory/jobs.ts";
-import type { SeenLock } from "../inventory/seen-lock.ts";
+import type { SeenLock } from "../inventory/lock-snapshot.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
 import type { ServiceEvent } from "../options/events.ts";
 import { lockApp, SOON, testService } from "../test-service.ts";

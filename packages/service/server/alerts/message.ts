@@ -1,4 +1,4 @@
-import { inParts } from "../lists.ts";
+import { inParts } from "../arrays.ts";
 import type { AlertWebhook } from "../options/alerts.ts";
 import { signatures } from "./signatures.ts";
 

@@ -1,7 +1,7 @@
 import type { LockEventBody } from "../../protocol/index.ts";
-import { nameInMetadata } from "../../protocol/plain.ts";
+import { nameInMetadata } from "../../protocol/shared-types.ts";
 import type { SeenJob } from "../inventory/jobs.ts";
-import { liveWaiters, type SeenLock } from "../inventory/seen-lock.ts";
+import { liveWaiters, type SeenLock } from "../inventory/lock-snapshot.ts";
 
 // Keys and message text for problems. state.ts decides what counts as a problem.
 

@@ -1,5 +1,5 @@
 import { failuresKey } from "@holdfast/sdk/internal";
-import { isQuiet } from "../history/quiet.ts";
+import { isQuiet } from "../history/skip-reads.ts";
 import { awaitReply, readStored } from "../instance/database.ts";
 import { perService } from "../instance/service.ts";
 import { forTenant, sharedKeys, type TenantContext } from "../instance/tenant.ts";

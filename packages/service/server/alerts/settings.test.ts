@@ -1,7 +1,7 @@
 import { createHmac } from "node:crypto";
 import { describe, expect, test } from "vitest";
-import { isInside } from "../options/addresses.ts";
 import { type AlertsOptions, checkAlerts } from "../options/alerts.ts";
+import { isInside } from "../options/private-addresses.ts";
 import { signatures } from "./signatures.ts";
 
 /** No requests are sent to these hosts. */

@@ -1,6 +1,6 @@
 import type { LockEventBody } from "../../protocol/index.ts";
 import { hasFailed, type SeenJob } from "../inventory/jobs.ts";
-import { isLeadership, mayHideOlderHolder, type SeenLock } from "../inventory/seen-lock.ts";
+import { isLeadership, mayHideOlderHolder, type SeenLock } from "../inventory/lock-snapshot.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
 import {
   type Finding,

@@ -10,9 +10,9 @@ import { clientGone } from "../locks/delivery.ts";
 import type { LockServiceOptions } from "../options/options.ts";
 import { Problem } from "../problem.ts";
 import { drainRefusedBody, limitedBody } from "../validate.ts";
-import { mountDocument } from "./document.ts";
 import { answerUnknown, mountRoutes, refuseUnknown } from "./mount.ts";
 import { observed } from "./observe.ts";
+import { mountDocument } from "./openapi.ts";
 
 /** Paths the service handles. All others belong to the parent app. */
 const PATHS = ["/v1/*", "/healthz", "/metrics", "/openapi.json"];

@@ -2,7 +2,7 @@ import { matchedEntries, notify } from "@holdfast/sdk/internal";
 import type { MiddlewareHandler } from "hono";
 import { PROBLEMS, type ProblemCode } from "../../protocol/index.ts";
 import { auditRefusal } from "../accounts/audit.ts";
-import { noteUse } from "../accounts/key-uses.ts";
+import { noteUse } from "../accounts/last-used.ts";
 import { checkSometimes } from "../alerts/check.ts";
 import { processSometimes } from "../history/processing.ts";
 import type { ServiceContext, ServiceEnv } from "../instance/context.ts";

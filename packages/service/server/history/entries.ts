@@ -1,5 +1,5 @@
 import type { LockEventBody } from "../../protocol/index.ts";
-import { mayName } from "../accounts/rights.ts";
+import { mayName } from "../accounts/permissions.ts";
 import { awaitReply, findField, readStored } from "../instance/database.ts";
 import type { Service } from "../instance/service.ts";
 import type { Principal } from "../options/options.ts";

@@ -3,9 +3,9 @@ import { ignoreUnreadable } from "@holdfast/sdk/internal";
 import { MAX_HOLDERS, timeLimits } from "../instance/limits.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { batchedLockStore } from "../instance/tenant.ts";
-import type { Hold, Holds } from "./holds.ts";
+import type { Hold, Holds } from "./held-leases.ts";
 import { withServedRenewals, withStoredRenewal } from "./renewals.ts";
-import type { NewEvent } from "./writing.ts";
+import type { NewEvent } from "./write-events.ts";
 
 /** Maximum number of locks checked for expired leases per step. */
 export const MAX_DUE = 50;

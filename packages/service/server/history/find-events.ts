@@ -1,5 +1,5 @@
 import type { LockEventBody } from "../../protocol/index.ts";
-import { commonPrefix } from "../accounts/rights.ts";
+import { commonPrefix } from "../accounts/permissions.ts";
 import type { Handler } from "../instance/context.ts";
 import { awaitReply } from "../instance/database.ts";
 import { type TenantContext, tenantContext } from "../instance/tenant.ts";

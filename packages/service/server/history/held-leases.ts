@@ -1,5 +1,5 @@
 import type { LockEventBody } from "../../protocol/index.ts";
-import { EVENT_TYPES } from "../../protocol/plain.ts";
+import { EVENT_TYPES } from "../../protocol/shared-types.ts";
 import type { Command } from "../instance/database.ts";
 import { awaitReply, readStored } from "../instance/database.ts";
 import type { TenantContext } from "../instance/tenant.ts";

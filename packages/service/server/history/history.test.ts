@@ -4,7 +4,7 @@ import { attemptHash } from "../digest.ts";
 import type { ServiceEvent } from "../options/events.ts";
 import { fenceAt, type LockApp, lockApp, readerOf, testService } from "../test-service.ts";
 import { holderFilter } from "./find-events.ts";
-import { readActors } from "./holds.ts";
+import { readActors } from "./held-leases.ts";
 import type { Recorded } from "./record.ts";
 
 const service = testService();

@@ -1,7 +1,7 @@
 import type { LockEventBody } from "../../protocol/index.ts";
+import { grouped, inParts } from "../arrays.ts";
 import { awaitReply, readStored } from "../instance/database.ts";
 import type { TenantContext } from "../instance/tenant.ts";
-import { grouped, inParts } from "../lists.ts";
 import { isAfter } from "./entries.ts";
 
 /**

@@ -15,7 +15,7 @@ import {
 } from "../test-service.ts";
 import { createFilter } from "./entries.ts";
 import { Feed } from "./feed.ts";
-import { follow } from "./live.ts";
+import { follow } from "./live-stream.ts";
 
 const service = testService();
 

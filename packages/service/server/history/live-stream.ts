@@ -1,7 +1,7 @@
 import { notify } from "@holdfast/sdk/internal";
 import { getRuntimeKey } from "hono/adapter";
 import type { LockEventBody } from "../../protocol/index.ts";
-import { msUntilExpiry } from "../accounts/rights.ts";
+import { msUntilExpiry } from "../accounts/permissions.ts";
 import { endOnDisconnect } from "../disconnect.ts";
 import type { Handler } from "../instance/context.ts";
 import { databaseProblem } from "../instance/database.ts";

@@ -1,8 +1,8 @@
 import type { LockEventBody, OverviewBody } from "../../protocol/index.ts";
+import { grouped } from "../arrays.ts";
 import type { Command } from "../instance/database.ts";
 import { awaitReply, readStored } from "../instance/database.ts";
 import type { TenantContext } from "../instance/tenant.ts";
-import { grouped } from "../lists.ts";
 
 export const MINUTE_MS = 60_000;
 

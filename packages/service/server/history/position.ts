@@ -1,8 +1,8 @@
+import { inParts } from "../arrays.ts";
 import type { Command } from "../instance/database.ts";
 import { awaitReply } from "../instance/database.ts";
 import type { TenantContext } from "../instance/tenant.ts";
-import { inParts } from "../lists.ts";
-import type { Ended } from "./holds.ts";
+import type { Ended } from "./held-leases.ts";
 
 /** One script atomically stores a step's results and the new history position, so each event is counted once. */
 

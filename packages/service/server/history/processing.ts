@@ -1,19 +1,19 @@
 import type { LockEventBody } from "../../protocol/index.ts";
-import { inBackground } from "../context.ts";
+import { grouped } from "../arrays.ts";
+import { inBackground } from "../background.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { mapPerService } from "../instance/service.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { tenantContext } from "../instance/tenant.ts";
-import { grouped } from "../lists.ts";
 import { eventsAfter, isForgotten } from "./entries.ts";
 import { findExpired, GRACE_MS, MAX_DUE } from "./expiries.ts";
-import { earlyEnds, heldAfter, holdsCommands, readHolds } from "./holds.ts";
+import { earlyEnds, heldAfter, holdsCommands, readHolds } from "./held-leases.ts";
 import { keepLatest } from "./latest-events.ts";
-import { minutesCommands } from "./minutes.ts";
+import { minutesCommands } from "./minute-stats.ts";
 import { indexCommands } from "./name-index.ts";
 import { type Position, positionAndDue, storeStep } from "./position.ts";
-import { isQuiet, keepReading, noteActivity } from "./quiet.ts";
-import { type NewEvent, writeEvents } from "./writing.ts";
+import { isQuiet, keepReading, noteActivity } from "./skip-reads.ts";
+import { type NewEvent, writeEvents } from "./write-events.ts";
 
 /** How many steps a history request waits for. The rest run in the background. */
 const STEPS_WAITED_FOR = 2;

@@ -1,9 +1,9 @@
 import { toActor } from "../accounts/audit.ts";
-import { inBackground } from "../context.ts";
+import { inBackground } from "../background.ts";
 import { attemptHash } from "../digest.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { tenantContext } from "../instance/tenant.ts";
-import { type NewEvent, writeEvents } from "./writing.ts";
+import { type NewEvent, writeEvents } from "./write-events.ts";
 
 export interface Recorded extends Omit<NewEvent, "at" | "actor" | "actorLabel" | "heldMs"> {
   /** The attempt ID. As with holders, only its hash is recorded. */

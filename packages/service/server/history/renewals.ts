@@ -1,8 +1,8 @@
 import { awaitReply, readStored } from "../instance/database.ts";
 import { mapPerService } from "../instance/service.ts";
 import type { TenantContext } from "../instance/tenant.ts";
-import type { Hold, Holds } from "./holds.ts";
-import { DAY_MS } from "./minutes.ts";
+import type { Hold, Holds } from "./held-leases.ts";
+import { DAY_MS } from "./minute-stats.ts";
 
 // Renewals aren't history events, so they're tracked separately. Each instance remembers the renewals it served, so it
 // doesn't have to inspect those locks. It also periodically writes a lease's latest renewal to the database, so other

@@ -1,7 +1,7 @@
 import { mapPerService } from "../instance/service.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { GRACE_MS } from "./expiries.ts";
-import type { Holds } from "./holds.ts";
+import type { Holds } from "./held-leases.ts";
 import { withServedRenewals } from "./renewals.ts";
 
 // A lease can be renewed for hours without adding history events, such as while someone edits a document. The instance

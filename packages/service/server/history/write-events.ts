@@ -1,10 +1,10 @@
 import { notify } from "@holdfast/sdk/internal";
 import type { LockEventBody } from "../../protocol/index.ts";
+import { inParts } from "../arrays.ts";
 import { databaseProblem } from "../instance/database.ts";
 import { mapPerService } from "../instance/service.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { noteUsage } from "../inventory/lock-index.ts";
-import { inParts } from "../lists.ts";
 import { appendEvents } from "./append.ts";
 
 /** The database assigns an event's ID. */

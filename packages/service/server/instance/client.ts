@@ -1,6 +1,6 @@
 import { createStatusFinder, type FindStatus, isQueued } from "@holdfast/sdk/internal";
 import { Redis, type Requester, type UpstashRequest } from "@upstash/redis/cloudflare";
-import { describeErrorPage, describeFetchError } from "../outbound.ts";
+import { describeErrorPage, describeFetchError } from "../outbound-errors.ts";
 import { type Command, DatabaseUnavailable, QueuedReply, TIMEOUT_MS } from "./database.ts";
 
 export type CommandReply = { readonly result?: unknown; readonly error?: string };

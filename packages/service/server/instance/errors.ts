@@ -1,6 +1,6 @@
 import { HoldfastError, LockLostError, LockTimeoutError, type WaitState } from "@holdfast/sdk";
 import { UnacknowledgedError } from "@holdfast/sdk/commands";
-import { WAIT_FIELDS } from "../../protocol/plain.ts";
+import { WAIT_FIELDS } from "../../protocol/shared-types.ts";
 import { OPTION_NAMES } from "../options/options.ts";
 import { misconfigured, Problem, type ProblemExtras } from "../problem.ts";
 

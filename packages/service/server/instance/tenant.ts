@@ -1,5 +1,5 @@
 import type { Store } from "@holdfast/sdk";
-import { inBackground } from "../context.ts";
+import { inBackground } from "../background.ts";
 import type { LockServiceOptions } from "../options/options.ts";
 import { Batch } from "./batch.ts";
 import type { ServiceContext } from "./context.ts";
@@ -47,7 +47,7 @@ function tenantKeys(service: Service, tenant: string | undefined) {
     minutes: key("minutes"),
     /** Key prefix for the index of events by lock name. */
     index: key("index"),
-    /** Open leases, and lock names by expiration: see holds.ts. */
+    /** Open leases, and lock names by expiration: see held-leases.ts. */
     holds: key("holds"),
     due: key("due"),
     /** Key prefix for each lease's recent renewal: see renewals.ts. */

@@ -2,9 +2,9 @@ import { storeConnection } from "@holdfast/sdk/commands";
 import { SHOWN } from "@holdfast/sdk/internal";
 import { timeLimits } from "../instance/limits.ts";
 import { batchedLockStore, type TenantContext } from "../instance/tenant.ts";
+import type { SeenLock } from "./lock-snapshot.ts";
 import { chooseSharedLocks, withOldestHolder } from "./oldest-holders.ts";
 import { chooseQueues, withLiveWaiters } from "./queues.ts";
-import type { SeenLock } from "./seen-lock.ts";
 
 /**
  * Which holder represents a shared lock. Finding the oldest costs an inspection, so only alerts and metrics request it.

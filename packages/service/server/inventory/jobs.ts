@@ -9,13 +9,13 @@ import {
   mayHaveMissedFailures,
 } from "@holdfast/sdk/internal";
 import type { StuckBody } from "../../protocol/index.ts";
+import { inParts } from "../arrays.ts";
 import { awaitReply, readStored } from "../instance/database.ts";
 import { timeLimits } from "../instance/limits.ts";
 import { findLocksOfRuns } from "../instance/run-locks.ts";
 import type { TenantContext } from "../instance/tenant.ts";
-import { inParts } from "../lists.ts";
-import { addFoundTenants } from "./found.ts";
 import type { Scan } from "./scan.ts";
+import { addFoundTenants } from "./scan-results.ts";
 
 /**
  * The state of a tenant's jobs. Reading a job costs three commands, so the result is cached for all instances. Between

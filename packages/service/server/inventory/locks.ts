@@ -1,14 +1,14 @@
 import { type RecordedLock, readRecord } from "@holdfast/sdk/commands";
 import { buildKeys, listNamedLocks } from "@holdfast/sdk/internal";
+import { inParts } from "../arrays.ts";
 import { cached } from "../instance/cached.ts";
 import { awaitReply } from "../instance/database.ts";
 import { timeLimits } from "../instance/limits.ts";
 import { batchedLockStore, type TenantContext } from "../instance/tenant.ts";
-import { inParts } from "../lists.ts";
 import { addInspections, type ShownHolder } from "./inspections.ts";
 import { MAX_LOCKS, pruneIndex, readIndex } from "./lock-index.ts";
+import type { SeenLock } from "./lock-snapshot.ts";
 import { advanceScan, SCAN_PACE, type Scan } from "./scan.ts";
-import type { SeenLock } from "./seen-lock.ts";
 
 /** Reading just one page of locks isn't enough, because the lock with the longest queue could be on another page. */
 export interface AllLocks {

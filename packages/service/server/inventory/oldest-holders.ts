@@ -1,6 +1,6 @@
 import type { InspectReply } from "@holdfast/sdk/commands";
 import { SHOWN } from "@holdfast/sdk/internal";
-import { mayHideOlderHolder, type SeenLock } from "./seen-lock.ts";
+import { mayHideOlderHolder, type SeenLock } from "./lock-snapshot.ts";
 
 /** Maximum shared locks to inspect, starting with those with the most holders. Each costs a few commands. */
 const MAX_INSPECTED = 50;

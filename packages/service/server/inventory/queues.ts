@@ -1,5 +1,5 @@
 import type { InspectReply } from "@holdfast/sdk/commands";
-import type { SeenLock } from "./seen-lock.ts";
+import type { SeenLock } from "./lock-snapshot.ts";
 
 /** How many of the longest queues to inspect. Each inspection costs a few commands. */
 const MAX_LONGEST = 50;

@@ -2,11 +2,11 @@ import { decodeName, encodeName } from "@holdfast/sdk/commands";
 import { TASK_LIMITS } from "@holdfast/sdk/cron";
 import { createJobOverview } from "@holdfast/sdk/internal";
 import { tenant as tenantName } from "../../protocol/index.ts";
+import { inParts } from "../arrays.ts";
 import { awaitReply } from "../instance/database.ts";
 import { timeLimits } from "../instance/limits.ts";
 import type { Service } from "../instance/service.ts";
 import { forTenant, type TenantContext } from "../instance/tenant.ts";
-import { inParts } from "../lists.ts";
 import { addFoundNames, addTenants } from "./lock-index.ts";
 
 /** Lock and job names found by a scan, by tenant. The operator's are under `undefined`. */

@@ -3,7 +3,7 @@ import { awaitReply, readStored } from "../instance/database.ts";
 import { timeLimits } from "../instance/limits.ts";
 import { sharedKeys, type TenantContext } from "../instance/tenant.ts";
 import { Problem } from "../problem.ts";
-import { type Found, sortKeys, storeFound } from "./found.ts";
+import { type Found, sortKeys, storeFound } from "./scan-results.ts";
 
 /**
  * Finds locks that SDKs acquire directly, which the service can't otherwise discover. All tenants and instances share

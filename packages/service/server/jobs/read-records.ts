@@ -1,6 +1,6 @@
 import type { CronCommands } from "@holdfast/sdk/cron";
 import { mayBeRequestKey, outlineOf } from "@holdfast/sdk/internal";
-import { mayReadResponses } from "../accounts/rights.ts";
+import { mayReadResponses } from "../accounts/permissions.ts";
 import { timeLimits } from "../instance/limits.ts";
 import type { Principal } from "../options/options.ts";
 

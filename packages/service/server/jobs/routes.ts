@@ -3,15 +3,15 @@ import { type CronCommands, jobStatus, missedTimes, storeCommands, taskLock } fr
 import { type ForgetAsk, forgetKey } from "@holdfast/sdk/internal";
 import type { JobHistoryBody, JobPageBody, RunManyAgainAnswer } from "../../protocol/index.ts";
 import { audit } from "../accounts/audit.ts";
-import { checkName, mayName } from "../accounts/rights.ts";
+import { checkName, mayName } from "../accounts/permissions.ts";
 import type { Handlers, ServiceContext } from "../instance/context.ts";
 import { awaitReply } from "../instance/database.ts";
 import { timeLimits } from "../instance/limits.ts";
 import { findLocksOfRuns } from "../instance/run-locks.ts";
 import { tenantContext } from "../instance/tenant.ts";
-import { noteInUse } from "../locks/usage.ts";
+import { noteInUse } from "../locks/record-usage.ts";
 import { unprocessable } from "../problem.ts";
-import { lookAs } from "./look.ts";
+import { lookAs } from "./read-records.ts";
 
 /** An API key can use a task if its prefixes allow the task's lock name (`cron:<job>…`, `once:<key>`). */
 export const jobHandlers = {

@@ -1,17 +1,17 @@
 import { HoldfastError, type Json, type Lease, LockTimeoutError } from "@holdfast/sdk";
 import type { Claim } from "@holdfast/sdk/commands";
 import type { HeldLease } from "@holdfast/sdk/internal";
-import { inBackground } from "../context.ts";
+import { inBackground } from "../background.ts";
 import { record } from "../history/record.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { Problem } from "../problem.ts";
-import type { Granted } from "./answers.ts";
-import { ended, tooLong } from "./answers.ts";
 import { noteCaller } from "./callers.ts";
 import { isNamed } from "./claim.ts";
 import { createWaitingLocks } from "./connection.ts";
 import { clientGone, unlessStopping } from "./delivery.ts";
 import type { LockRequest } from "./lock-request.ts";
+import type { Granted } from "./responses.ts";
+import { ended, tooLong } from "./responses.ts";
 
 /**
  * @param noted - Resolves once the caller is recorded, if recording has started.

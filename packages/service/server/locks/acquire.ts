@@ -1,13 +1,11 @@
 import type { Claim } from "@holdfast/sdk/commands";
-import { nameInMetadata } from "../../protocol/plain.ts";
+import { nameInMetadata } from "../../protocol/shared-types.ts";
 import { audit } from "../accounts/audit.ts";
-import { checkName, checkTtl, needScope } from "../accounts/rights.ts";
+import { checkName, checkTtl, needScope } from "../accounts/permissions.ts";
 import { record } from "../history/record.ts";
 import type { Handler, ServiceContext } from "../instance/context.ts";
 import { timeLimits } from "../instance/limits.ts";
-import { acquireAtOnce } from "./acquire-at-once.ts";
 import { acquireWaiting } from "./acquire-waiting.ts";
-import { ended, leaseBody } from "./answers.ts";
 import { keepCaller, noteCaller } from "./callers.ts";
 import { completeClaim, isNamed, newClaim } from "./claim.ts";
 import { connect } from "./connection.ts";
@@ -20,7 +18,9 @@ import {
   oneLock,
   severalLocks,
 } from "./lock-request.ts";
-import { noteGrant } from "./usage.ts";
+import { noteGrant } from "./record-usage.ts";
+import { ended, leaseBody } from "./responses.ts";
+import { acquireAtOnce } from "./try-acquire.ts";
 
 export const acquire: Handler<"acquire"> = async (c, { params: { name }, body }) => {
   checkTimes(c, body);

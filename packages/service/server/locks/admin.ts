@@ -1,8 +1,8 @@
 import type { InspectReply } from "@holdfast/sdk/commands";
 import type { BreakAnswer } from "../../protocol/index.ts";
-import { nameInMetadata } from "../../protocol/plain.ts";
+import { nameInMetadata } from "../../protocol/shared-types.ts";
 import { audit } from "../accounts/audit.ts";
-import { readActors } from "../history/holds.ts";
+import { readActors } from "../history/held-leases.ts";
 import { catchUp } from "../history/processing.ts";
 import { type Recorded, record } from "../history/record.ts";
 import type { Handler, ServiceContext } from "../instance/context.ts";

@@ -1,6 +1,6 @@
 import { systemClock } from "@holdfast/sdk";
 import { raceTimeout } from "@holdfast/sdk/internal";
-import { inBackground } from "../context.ts";
+import { inBackground } from "../background.ts";
 import { attemptHash } from "../digest.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { awaitReply, readStored } from "../instance/database.ts";

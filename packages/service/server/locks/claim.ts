@@ -5,7 +5,7 @@ import { token } from "../../protocol/index.ts";
 import { randomToken } from "../digest.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { clientOwner } from "../instance/nodes.ts";
-import { isElection } from "../inventory/seen-lock.ts";
+import { isElection } from "../inventory/lock-snapshot.ts";
 import type { Principal } from "../options/options.ts";
 import { unprocessable } from "../problem.ts";
 import { check } from "../validate.ts";

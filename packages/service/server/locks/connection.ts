@@ -6,7 +6,7 @@ import {
   type StoreConnection,
   storeConnection,
 } from "@holdfast/sdk/commands";
-import { inBackground } from "../context.ts";
+import { inBackground } from "../background.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import {
   MAX_HOLDERS,
@@ -16,7 +16,7 @@ import {
   timeLimits,
 } from "../instance/limits.ts";
 import { withOwnerLimit } from "../instance/nodes.ts";
-import { countNotice } from "../instance/notices.ts";
+import { countNotice } from "../instance/quorum-counters.ts";
 import { tenantContext } from "../instance/tenant.ts";
 import { getOutage } from "./outage.ts";
 

@@ -1,6 +1,6 @@
 import { onAbort } from "@holdfast/sdk/internal";
 import type { LeaseBody } from "../../protocol/index.ts";
-import { inBackground } from "../context.ts";
+import { inBackground } from "../background.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { Problem } from "../problem.ts";
 import { pause } from "../timing.ts";

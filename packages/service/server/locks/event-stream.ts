@@ -1,5 +1,5 @@
 import { streamSSE } from "hono/streaming";
-import { msUntilExpiry } from "../accounts/rights.ts";
+import { msUntilExpiry } from "../accounts/permissions.ts";
 import { endOnDisconnect } from "../disconnect.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { pause } from "../timing.ts";

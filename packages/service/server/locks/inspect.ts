@@ -1,7 +1,7 @@
 import type { Inspection } from "@holdfast/sdk";
 import type { InspectionBody, NodesBody } from "../../protocol/index.ts";
-import { inBackground } from "../context.ts";
-import { readActors } from "../history/holds.ts";
+import { inBackground } from "../background.ts";
+import { readActors } from "../history/held-leases.ts";
 import type { Handler, ServiceContext } from "../instance/context.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { tenantContext } from "../instance/tenant.ts";

@@ -2,18 +2,18 @@ import { LockLostError } from "@holdfast/sdk";
 import { type Claim, READ_WRITE_CAPACITY, storeConnection } from "@holdfast/sdk/commands";
 import { MODE_CHECK_FENCE } from "@holdfast/sdk/internal";
 import type { CountDownAnswer, LeaseBody, ReleaseAnswer, ReleaseRequest } from "../../protocol/index.ts";
-import { checkName, checkTtl } from "../accounts/rights.ts";
+import { checkName, checkTtl } from "../accounts/permissions.ts";
 import { attemptHash } from "../digest.ts";
 import { type Recorded, record } from "../history/record.ts";
 import type { Handler, ServiceContext } from "../instance/context.ts";
 import { timeLimits } from "../instance/limits.ts";
 import { batchedLockStore, tenantContext } from "../instance/tenant.ts";
 import { Problem } from "../problem.ts";
-import { leaseBody } from "./answers.ts";
 import { keepCaller } from "./callers.ts";
 import { callName, heldClaim } from "./claim.ts";
 import { connect, readHolders } from "./connection.ts";
-import { noteRenewals } from "./renewed.ts";
+import { noteRenewals } from "./record-renewals.ts";
+import { leaseBody } from "./responses.ts";
 
 export const extend: Handler<"extend"> = async (c, { params: { name }, body }) => {
   const { ttlMs, waitedMs } = body;

@@ -1,8 +1,8 @@
 import type { LockRow } from "../../protocol/index.ts";
 import { attemptHash } from "../digest.ts";
-import { readActors } from "../history/holds.ts";
+import { readActors } from "../history/held-leases.ts";
 import type { TenantContext } from "../instance/tenant.ts";
-import { liveWaiters, type SeenLock } from "../inventory/seen-lock.ts";
+import { liveWaiters, type SeenLock } from "../inventory/lock-snapshot.ts";
 
 const byName = (a: SeenLock, b: SeenLock) => (a.name < b.name ? -1 : Number(a.name > b.name));
 const since = ({ holder }: SeenLock) => holder?.since ?? Number.POSITIVE_INFINITY;

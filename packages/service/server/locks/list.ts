@@ -2,13 +2,13 @@ import type { Inspection } from "@holdfast/sdk";
 import { type ListedLock, storeConnection } from "@holdfast/sdk/commands";
 import { ignoreUnreadable, inspection, listNamedLocks, listNames, SHOWN } from "@holdfast/sdk/internal";
 import type { LockPageBody, LockRow } from "../../protocol/index.ts";
-import { mayName } from "../accounts/rights.ts";
+import { mayName } from "../accounts/permissions.ts";
+import { inParts } from "../arrays.ts";
 import type { Handler } from "../instance/context.ts";
 import { timeLimits } from "../instance/limits.ts";
 import { batchedLockStore, type TenantContext, tenantContext } from "../instance/tenant.ts";
-import { inParts } from "../lists.ts";
 import { isAfterName, wrongCursor } from "./cursor.ts";
-import { toInspectionBodies } from "./inspecting.ts";
+import { toInspectionBodies } from "./inspect.ts";
 import { isSorted, sortedLocks } from "./sorted-list.ts";
 
 /** How many requests each database needs to run one more scan and then read the locks. */

@@ -2,7 +2,7 @@ import { attemptHash } from "../digest.ts";
 import { rememberRenewal } from "../history/renewals.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { tenantContext } from "../instance/tenant.ts";
-import { noteInUse } from "./usage.ts";
+import { noteInUse } from "./record-usage.ts";
 
 interface Extended {
   readonly name: string;

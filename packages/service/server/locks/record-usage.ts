@@ -1,4 +1,4 @@
-import { inBackground } from "../context.ts";
+import { inBackground } from "../background.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { tenantContext } from "../instance/tenant.ts";
 import { noteUsage } from "../inventory/lock-index.ts";

@@ -1,13 +1,13 @@
 import type { LockPageBody, routes } from "../../protocol/index.ts";
-import { nameInMetadata } from "../../protocol/plain.ts";
-import { mayName } from "../accounts/rights.ts";
+import { nameInMetadata } from "../../protocol/shared-types.ts";
+import { mayName } from "../accounts/permissions.ts";
 import { holderFilter } from "../history/find-events.ts";
 import type { Input, ServiceContext } from "../instance/context.ts";
 import { type TenantContext, tenantContext } from "../instance/tenant.ts";
+import type { SeenLock } from "../inventory/lock-snapshot.ts";
 import { viewLocks } from "../inventory/locks.ts";
-import type { SeenLock } from "../inventory/seen-lock.ts";
 import { cursorAfter, findStart, isAfterName, wrongCursor } from "./cursor.ts";
-import { ORDERS, toRows } from "./rows.ts";
+import { ORDERS, toRows } from "./list-rows.ts";
 
 type SortedPage = Input<typeof routes.list>["query"];
 

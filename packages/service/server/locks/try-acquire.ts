@@ -2,19 +2,19 @@ import { systemClock } from "@holdfast/sdk";
 import type { Claim } from "@holdfast/sdk/commands";
 import { createCleanUp } from "@holdfast/sdk/internal";
 import type { QueuedAnswer } from "../../protocol/index.ts";
-import { nameInMetadata } from "../../protocol/plain.ts";
-import { inBackground } from "../context.ts";
+import { nameInMetadata } from "../../protocol/shared-types.ts";
+import { inBackground } from "../background.ts";
 import { attemptHash } from "../digest.ts";
 import { record } from "../history/record.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { MAX_CANCEL_MS, timeLimits } from "../instance/limits.ts";
-import type { Granted } from "./answers.ts";
-import { busy, ended } from "./answers.ts";
 import { noteCaller } from "./callers.ts";
 import { isNamed } from "./claim.ts";
 import { connect, readHolders } from "./connection.ts";
 import { acquireFields, type LockRequest } from "./lock-request.ts";
 import { getOutage } from "./outage.ts";
+import type { Granted } from "./responses.ts";
+import { busy, ended } from "./responses.ts";
 
 /**
  * Tries to acquire the locks with a single store command.

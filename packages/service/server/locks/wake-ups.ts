@@ -1,6 +1,6 @@
 import { latchNameOf } from "@holdfast/sdk/commands";
 import { NoStreamsError } from "@holdfast/sdk/internal";
-import { checkName } from "../accounts/rights.ts";
+import { checkName } from "../accounts/permissions.ts";
 import type { Handler } from "../instance/context.ts";
 import { Problem } from "../problem.ts";
 import { connect } from "./connection.ts";

@@ -1,7 +1,7 @@
 import { notify } from "@holdfast/sdk/internal";
 import { getRuntimeKey } from "hono/adapter";
 import type { LockStatesBody } from "../../protocol/index.ts";
-import { mayName, needScope } from "../accounts/rights.ts";
+import { mayName, needScope } from "../accounts/permissions.ts";
 import { announcedNames } from "../history/announcements.ts";
 import type { Handler, ServiceContext } from "../instance/context.ts";
 import { databaseProblem } from "../instance/database.ts";
@@ -9,7 +9,7 @@ import { tenantContext } from "../instance/tenant.ts";
 import { pause } from "../timing.ts";
 import { connect } from "./connection.ts";
 import { createEventStream, type EventStream } from "./event-stream.ts";
-import { readStates } from "./states.ts";
+import { readStates } from "./read-states.ts";
 
 /**
  * Polling catches lease expirations and direct SDK calls, which aren't announced. Each read is billed as two commands.

@@ -1,6 +1,6 @@
 import { parseUrl } from "@holdfast/sdk/internal";
 import { misconfigured } from "../problem.ts";
-import { isInside } from "./addresses.ts";
+import { isInside } from "./private-addresses.ts";
 
 /** Configures which problems trigger alerts and where they're sent. Requests can't change these deployment settings. */
 export interface AlertsOptions {

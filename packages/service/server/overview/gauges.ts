@@ -1,10 +1,10 @@
-import { mayName } from "../accounts/rights.ts";
+import { mayName } from "../accounts/permissions.ts";
 import type { TenantContext } from "../instance/tenant.ts";
 import { type AllJobs, hasFailed, JOBS_PACE, readJobs } from "../inventory/jobs.ts";
+import { isLeadership, liveWaiters, mayHideOlderHolder } from "../inventory/lock-snapshot.ts";
 import { type AllLocks, readLocks } from "../inventory/locks.ts";
 import { countUncheckedQueues } from "../inventory/queues.ts";
 import type { Scan } from "../inventory/scan.ts";
-import { isLeadership, liveWaiters, mayHideOlderHolder } from "../inventory/seen-lock.ts";
 import type { Principal } from "../options/options.ts";
 import { family, sample } from "../prometheus.ts";
 import { maySeeJob } from "./stuck.ts";

@@ -1,9 +1,9 @@
 import { exposition, type TenantCounters } from "../history/counters.ts";
-import { DAY_MS } from "../history/minutes.ts";
+import { DAY_MS } from "../history/minute-stats.ts";
 import { catchUp } from "../history/processing.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { awaitReply } from "../instance/database.ts";
-import { notices } from "../instance/notices.ts";
+import { notices } from "../instance/quorum-counters.ts";
 import { forTenant, type TenantContext, tenantContext } from "../instance/tenant.ts";
 import { READ_REQUESTS } from "../inventory/locks.ts";
 import { advanceScan, SCAN_PACE } from "../inventory/scan.ts";

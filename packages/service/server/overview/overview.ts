@@ -1,7 +1,7 @@
 import type { OverviewBody } from "../../protocol/index.ts";
-import { mayName } from "../accounts/rights.ts";
+import { mayName } from "../accounts/permissions.ts";
 import { latestEvents } from "../history/entries.ts";
-import { MINUTE_MS, type MinuteStats, minutesAt, statsByMinute, summary } from "../history/minutes.ts";
+import { MINUTE_MS, type MinuteStats, minutesAt, statsByMinute, summary } from "../history/minute-stats.ts";
 import { readPosition } from "../history/position.ts";
 import { catchUp } from "../history/processing.ts";
 import type { Handler } from "../instance/context.ts";

@@ -1,15 +1,15 @@
 import { taskLock } from "@holdfast/sdk/cron";
 import type { LockEventBody, StuckBody } from "../../protocol/index.ts";
-import { mayName } from "../accounts/rights.ts";
+import { mayName } from "../accounts/permissions.ts";
 import { latestEvents } from "../history/entries.ts";
 import { catchUp } from "../history/processing.ts";
 import type { ServiceContext } from "../instance/context.ts";
 import { type TenantContext, tenantContext } from "../instance/tenant.ts";
 import { type AllJobs, hasFailed, JOBS_PACE, readJobs, type SeenJob } from "../inventory/jobs.ts";
+import { isLeadership, liveWaiters, type SeenLock } from "../inventory/lock-snapshot.ts";
 import { type AllLocks, viewLocks } from "../inventory/locks.ts";
 import { countUncheckedQueues } from "../inventory/queues.ts";
-import { isLeadership, liveWaiters, type SeenLock } from "../inventory/seen-lock.ts";
-import { ORDERS, toRows } from "../locks/rows.ts";
+import { ORDERS, toRows } from "../locks/list-rows.ts";
 import type { Principal } from "../options/options.ts";
 
 const MAX_SHOWN = 10;

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { restStore } from "../../../../packages/sdk/core/index.ts";
 import { type CloudflareContext, cloudflareCron } from "../../../../packages/sdk/cron/platforms/index.ts";
-import { DAY_MS, MINUTE_MS } from "../../../../packages/sdk/runs/check.ts";
+import { DAY_MS, MINUTE_MS } from "../../../../packages/sdk/runs/validate.ts";
 import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
 import { cronClient, fails } from "../../client.ts";
 import { goTo } from "../../schedule/time.ts";

@@ -8,7 +8,7 @@ import {
   requireDone,
   withEventBridge,
 } from "../../../../packages/sdk/cron/platforms/index.ts";
-import { MINUTE_MS } from "../../../../packages/sdk/runs/check.ts";
+import { MINUTE_MS } from "../../../../packages/sdk/runs/validate.ts";
 import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
 import { sleep, timedWork } from "../timed-work.ts";
 import { contextFor, invoke, RULE, SCHEDULE } from "./invocation.ts";

@@ -2,7 +2,7 @@ import { type Context, Hono } from "hono";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { restStore } from "../../../../packages/sdk/core/index.ts";
 import { answerFor, vercelCron, withVercelCron } from "../../../../packages/sdk/cron/platforms/index.ts";
-import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../../packages/sdk/runs/check.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../../packages/sdk/runs/validate.ts";
 import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
 import { cronClient, fails } from "../../client.ts";
 import { goTo } from "../../schedule/time.ts";

@@ -111,7 +111,7 @@ export const CLIENT: Mistakes = {
       primitive: "rw",
     },
   },
-  "core/lease/clean-up.ts": {
+  "core/lease/cleanup.ts": {
     "take-back-tried-once": {
       what: "An unanswered acquire is withdrawn with a single request, which may be lost.",
       find: "if (second || mayBeTemporary(error)) return removals.map(() => error);",
@@ -203,7 +203,7 @@ export const CLIENT: Mistakes = {
       replace: "const from = instant(clock);",
     },
   },
-  "core/queue/wake-ups.ts": {
+  "core/queue/wake-up-stream.ts": {
     "nonce-not-checked": {
       what: "A wake-up is given to any waiter of the client.",
       find: "this.#inboxes.get(nonce)?.put(wakeUp);",

@@ -96,7 +96,7 @@ export const PROMISES: Mistakes = {
       seed: 451,
     },
   },
-  "core/queue/wake-ups.ts": {
+  "core/queue/wake-up-stream.ts": {
     "stream-trusted-after-a-freeze": {
       what: "A thawed Lambda listens on a stream that was dropped while it was frozen.",
       find: "const FROZEN_MS = 2500;",
@@ -150,7 +150,7 @@ export const PROMISES: Mistakes = {
       faults: [],
     },
   },
-  "core/lua/lib/lifetimes.lua": {
+  "core/lua/lib/ttl.lua": {
     "lock-delay-forgotten": {
       what: "The record expires a minute after a lease, however long its lock-delay is.",
       find: "holder.expires_at + holder.lock_delay_ms",

@@ -55,7 +55,7 @@ export const QUORUM: Mistakes = {
       seed: 1,
     },
   },
-  "core/quorum/elect.ts": {
+  "core/quorum/acquire-majority.ts": {
     "nothing-given-back": {
       what: "The votes of a failed try are not withdrawn.",
       find: ".filter((node) => matches(ballot.votes.get(node)))",
@@ -97,7 +97,7 @@ export const QUORUM: Mistakes = {
       seed: 2,
     },
   },
-  "core/quorum/poll.ts": {
+  "core/quorum/collect-replies.ts": {
     "extended-by-a-minority": {
       what: "A lease continues if one node says so.",
       find: "if (yes.length >= majority) return reachedBy(yes, majority);",

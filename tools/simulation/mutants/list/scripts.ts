@@ -15,7 +15,7 @@ export const SCRIPTS: Mistakes = {
         "  local now = require('locks.clock').now()\n  ttl_ms = math.max(lock.record.closed_until - now, 1)\n  for _, holder in ipairs(lock.record.holders) do ttl_ms = math.max(ttl_ms, holder.expires_at - now) end\n  set_record(lock, 'PX', Form.digits(ttl_ms))",
     },
   },
-  "core/lua/lib/new-key.lua": {
+  "core/lua/lib/create-with-ttl.lua": {
     "holders-without-a-lifetime": {
       what: "The keys beside the record have no TTL.",
       find: "'RESTORE', key, Form.digits(ttl_ms), dump",
@@ -79,7 +79,7 @@ export const SCRIPTS: Mistakes = {
       replace: "",
     },
   },
-  "core/lua/lib/recent.lua": {
+  "core/lua/lib/recent-attempts.lua": {
     "ended-attempts-forgotten": {
       what: "Ended leases are not remembered, so a repeated acquire is granted again.",
       find: "if list == Recent.EMPTY then return attempt end",

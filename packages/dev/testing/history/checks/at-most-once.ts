@@ -1,7 +1,7 @@
 import { type Check, perName, type Report } from "../check.ts";
 import type { Operation, ServerWaiter, Withdrawn } from "../events.ts";
 import type { History } from "../history.ts";
-import { encodeKey, type Serve, sameWaiter } from "../served.ts";
+import { encodeKey, type Serve, sameWaiter } from "../server-holds.ts";
 
 /**
  * An operation takes effect once, even if the network duplicates its requests. The client gets one grant, each attempt

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Fault, HistoryEvent } from "../events.ts";
-import { a1, fault, verdict } from "../test-support/hand-made.ts";
+import { a1, fault, verdict } from "../test-support/event-builders.ts";
 
 describe("the check `outages`", () => {
   const granted = [a1.asks(0, { ttlMs: 10_000, lastsMs: 60_000 }), a1.granted(10, 9900, 1)];

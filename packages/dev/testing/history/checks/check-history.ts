@@ -1,18 +1,18 @@
 import { type Check, type CheckOptions, DEFAULT_TOLERANCE_MS, reporter, type Violation } from "../check.ts";
 import type { HistoryEvent } from "../events.ts";
 import { readHistory } from "../history.ts";
+import { once, withdrawals } from "./at-most-once.ts";
 import { availability, outages } from "./availability.ts";
 import { conversions } from "./conversions.ts";
+import { lastLook, successors } from "./dead-clients.ts";
 import { exclusion, renewal } from "./exclusion.ts";
 import { effects, fences } from "./fences.ts";
 import { agreement, answers, capacity, lasting, loss } from "./leases.ts";
-import { leaks, leftovers } from "./leftovers.ts";
+import { leaks, leftovers } from "./leftover-state.ts";
 import { liveness, stalls } from "./liveness.ts";
-import { once, withdrawals } from "./once.ts";
-import { lockDelay, views, wholeLease } from "./promised.ts";
 import { overtaking, queue } from "./queue.ts";
-import { refusals } from "./refusals.ts";
-import { lastLook, successors } from "./successors.ts";
+import { refusals } from "./rejections.ts";
+import { lockDelay, views, wholeLease } from "./requested-options.ts";
 import { claims, handOn, places, wakeUps } from "./waiting.ts";
 
 /** Time never goes backward, and each event belongs to a call. The other checks depend on this. */

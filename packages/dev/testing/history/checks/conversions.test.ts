@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { HistoryEvent, ServerHolder } from "../events.ts";
 import { linearizable } from "../linearizable/linearizable.ts";
-import { a1, b1, end, fault, server, verdict } from "../test-support/hand-made.ts";
+import { a1, b1, end, fault, server, verdict } from "../test-support/event-builders.ts";
 
 const ALL = 100;
 const [reader, writer] = [1, ALL].map((weight) => ({ capacity: ALL, weight }));

@@ -2,7 +2,7 @@ import { type Check, type Measures, perName } from "../check.ts";
 import type { ServerState } from "../events.ts";
 import type { NameHistory } from "../history.ts";
 import type { OperationRecord } from "../operation-record.ts";
-import { freeFrom } from "../served.ts";
+import { freeFrom } from "../server-holds.ts";
 
 /**
  * Checks that dead clients don't block the lock for long. If the holders die together with any number of waiters at the

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { HistoryEvent } from "../events.ts";
-import { a1, b1, end, fault, server, verdict } from "../test-support/hand-made.ts";
+import { a1, b1, end, fault, server, verdict } from "../test-support/event-builders.ts";
 
 describe("the check `agreement`", () => {
   const check = (...events: HistoryEvent[]) => verdict("agreement", [a1.asks(0), ...events]);

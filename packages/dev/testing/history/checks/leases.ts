@@ -2,7 +2,7 @@ import { type Check, perName, timeWords } from "../check.ts";
 import type { Granted, Releasing } from "../events.ts";
 import { exemptFrom, type History } from "../history.ts";
 import { bounded, listFences, type OperationRecord } from "../operation-record.ts";
-import type { Serve } from "../served.ts";
+import type { Serve } from "../server-holds.ts";
 import { listStretches, type Stretch } from "./conversions.ts";
 
 /** A holder relies on a lease only while the server holds it, with at least that weight and the same fencing token. */

@@ -1,6 +1,6 @@
 import { type Check, perName, timeWords } from "../check.ts";
 import type { Fault, Operation } from "../events.ts";
-import { freeFrom } from "../served.ts";
+import { freeFrom } from "../server-holds.ts";
 
 export const liveness: Check = (history, measures, report) => {
   endless(history, measures, report);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { HistoryEvent, Invoked } from "../events.ts";
-import { a1, b1, c1, d1, fault, of, server, verdict } from "../test-support/hand-made.ts";
+import { a1, b1, c1, d1, fault, of, server, verdict } from "../test-support/event-builders.ts";
 
 describe("the check `queue`", () => {
   const held = [a1.holds(100, 1)];

@@ -2,7 +2,7 @@ import { type Check, type Measures, perName, type Report } from "../check.ts";
 import type { ServerState, ServerWaiter } from "../events.ts";
 import type { History, NameHistory } from "../history.ts";
 import { findFence, type OperationRecord } from "../operation-record.ts";
-import { compareQueues, type QueueChange, sameWaiter } from "../served.ts";
+import { compareQueues, type QueueChange, sameWaiter } from "../server-holds.ts";
 
 /**
  * Checks FIFO order in the server states: no request overtakes waiters, waiters keep their order, and no queue entry

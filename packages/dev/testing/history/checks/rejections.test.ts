@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { HistoryEvent } from "../events.ts";
-import { a1, fault, of, server, verdict } from "../test-support/hand-made.ts";
+import { a1, fault, of, server, verdict } from "../test-support/event-builders.ts";
 
 describe("the check `refusals`", () => {
   const held = [a1.asks(0), server(5, [a1.holds(1000, 1)]), a1.granted(10, 990, 1)];

@@ -2,7 +2,7 @@ import { type Check, perName } from "../check.ts";
 import type { ServerState } from "../events.ts";
 import type { History } from "../history.ts";
 import type { OperationRecord } from "../operation-record.ts";
-import { freeFrom } from "../served.ts";
+import { freeFrom } from "../server-holds.ts";
 
 /**
  * Without faults, a non-waiting call is rejected only if someone blocks it. A lease that the same client already

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { HistoryEvent } from "../events.ts";
-import { a1, b1, fault, server, verdict } from "../test-support/hand-made.ts";
+import { a1, b1, fault, server, verdict } from "../test-support/event-builders.ts";
 
 describe("the check `whole-lease`", () => {
   const check = (...events: HistoryEvent[]) =>

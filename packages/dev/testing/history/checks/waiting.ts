@@ -2,7 +2,7 @@ import { type Check, perName, type Report } from "../check.ts";
 import type { Operation, ServerState, ServerWaiter } from "../events.ts";
 import type { NameHistory } from "../history.ts";
 import { findFence } from "../operation-record.ts";
-import { encodeKey, freeFrom, type Serve } from "../served.ts";
+import { encodeKey, freeFrom, type Serve } from "../server-holds.ts";
 
 /** An unconfirmed reservation lasts one claim window, which limits how long a dead waiter delays others. */
 export const claims: Check = perName(({ history, name, served, states }, measures, report) => {

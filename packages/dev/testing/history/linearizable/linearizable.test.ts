@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { HistoryEvent } from "../events.ts";
-import { a1, b1, c1, fault, of } from "../test-support/hand-made.ts";
+import { a1, b1, c1, fault, of } from "../test-support/event-builders.ts";
 import { type LockModel, mutexModel, semaphoreModel } from "./configuration.ts";
 import { type LinearizableOptions, linearizable } from "./linearizable.ts";
 

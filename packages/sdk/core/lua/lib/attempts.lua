@@ -7,8 +7,8 @@
 local Clock = require('locks.clock')
 local Legacy = require('locks.legacy')
 local Lock = require('locks.lock')
-local Form = require('locks.form')
-local Recent = require('locks.recent')
+local Form = require('locks.delimited')
+local Recent = require('locks.recent-attempts')
 
 local Attempts = {}
 

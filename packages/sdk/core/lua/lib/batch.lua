@@ -4,7 +4,7 @@
 -- argument, "k" for a key. Keys are passed in KEYS, because clusters, key locking, and client key prefixes
 -- expect them there. In ARGV, an empty string stands in for each key and refers to the next entry in KEYS.
 -- For example, HGET cart:1 total becomes "aka", "HGET", "", "total", with cart:1 in KEYS.
-local Text = require('locks.text')
+local Utf8Check = require('locks.utf8-check')
 
 local Batch = {}
 
@@ -51,13 +51,13 @@ function Batch.run(commands)
   return { 'done', replies }
 end
 
--- Like Batch.run, but also returns Text.measure of each reply (text.lua).
+-- Like Batch.run, but also returns Utf8Check.measure of each reply (utf8-check.lua).
 function Batch.read(commands)
   local result = Batch.run(commands)
   if result[1] == 'failed' then return result end
   local measures = {}
   for i, reply in ipairs(result[2]) do
-    measures[i] = { Text.measure(reply) }
+    measures[i] = { Utf8Check.measure(reply) }
   end
   return { 'done', result[2], measures }
 end

@@ -1,7 +1,7 @@
 -- Writes to a sorted set or hash that may not exist yet, ensuring it has a TTL from the start. A script can
 -- be interrupted between a write and PEXPIRE, and only RESTORE creates these types and their TTL atomically.
 -- Redis has no empty collections, so the key is restored with a placeholder.
-local Form = require('locks.form')
+local Form = require('locks.delimited')
 local Reply = require('locks.reply')
 
 local NewKey = {}

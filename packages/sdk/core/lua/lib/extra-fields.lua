@@ -4,8 +4,8 @@
 --   <tab>cancelled_waiters time:attempt,...  attempts canceled until that time (attempts.lua)
 --   <tab>writing fence                       the holder that has started writing (write-once.lua)
 --   <tab>renewed fence:time fence:time ...   when each holder in the record was last renewed
-local Form = require('locks.form')
-local Recent = require('locks.recent')
+local Form = require('locks.delimited')
+local Recent = require('locks.recent-attempts')
 
 local ExtraFields = {}
 

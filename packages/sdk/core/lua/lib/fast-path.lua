@@ -5,11 +5,11 @@
 -- Both paths must send the same commands and return the same reply
 -- (test/stores/memory/differential/both-ways.ts).
 local Clock = require('locks.clock')
-local Form = require('locks.form')
+local Form = require('locks.delimited')
 local Holders = require('locks.holders')
-local Lifetimes = require('locks.lifetimes')
+local Ttl = require('locks.ttl')
 local Lock = require('locks.lock')
-local Recent = require('locks.recent')
+local Recent = require('locks.recent-attempts')
 local Record = require('locks.record')
 local Waiter = require('locks.waiter')
 
@@ -30,7 +30,7 @@ end
 
 local function save_lease(mutex, expires_at)
   mutex.expires_at = Form.digits(expires_at)
-  save(mutex, 'PX', Form.digits(Lifetimes.of_uncontended(mutex, expires_at)))
+  save(mutex, 'PX', Form.digits(Ttl.of_uncontended(mutex, expires_at)))
 end
 
 -- Acquires a free mutex. The arguments and reply match ../acquire.lua.

@@ -2,7 +2,7 @@
 -- A mutex is a lock with capacity 1.
 local Clock = require('locks.clock')
 local Overflow = require('locks.overflow')
-local Recent = require('locks.recent')
+local Recent = require('locks.recent-attempts')
 
 local Holders = {}
 

@@ -5,11 +5,11 @@
 --
 --   record   the record as all other code sees it
 --   stored   its serialized fields, which legacy clients also read and write
---   shared   the contents of one of those fields (shared-field.lua), which legacy clients preserve unread
+--   shared   the contents of one of those fields (shared-holders.lua), which legacy clients preserve unread
 local Clock = require('locks.clock')
-local Form = require('locks.form')
-local NewKey = require('locks.new-key')
-local Recent = require('locks.recent')
+local Form = require('locks.delimited')
+local NewKey = require('locks.create-with-ttl')
+local Recent = require('locks.recent-attempts')
 
 local Legacy = {}
 
@@ -35,7 +35,7 @@ function Legacy.encode_cancelled(record, stored)
 end
 
 -- Adds the attempt to the legacy set of canceled attempts. Every version searches that set, so this version
--- also uses it when an attempt's cancellation key isn't in KEYS (tries.lua).
+-- also uses it when an attempt's cancellation key isn't in KEYS (try-owners.lua).
 function Legacy.cancel(lock, attempt, ttl_ms)
   local key = lock.keys.cancelled
   lock.record.has_cancelled_set = true

@@ -4,7 +4,7 @@
 -- promoted replica, and may have lost recent writes. Either way, it may have lost leases that clients rely
 -- on, so it stays in recovery until those expire.
 local Clock = require('locks.clock')
-local Form = require('locks.form')
+local Form = require('locks.delimited')
 
 -- "barred" is the stored value for a recovering server.
 local Membership = { VOTING = 'voting', RECOVERING = 'barred' }

@@ -7,7 +7,7 @@
 -- Waiters also poll, so a lost message usually only adds latency. At worst, the waiter misses its reservation
 -- and its client queues a new attempt.
 local Clock = require('locks.clock')
-local Form = require('locks.form')
+local Form = require('locks.delimited')
 
 local Notifications = {}
 

@@ -12,10 +12,10 @@
 --   * Listing a holder in `record.hidden` removes it from the overflow. Its entry is deleted after the SET.
 --   * While `record.overflow_weight` is 0, both keys are ignored.
 local Clock = require('locks.clock')
-local Form = require('locks.form')
-local Lifetimes = require('locks.lifetimes')
+local Form = require('locks.delimited')
+local Ttl = require('locks.ttl')
 local Limits = require('locks.limits')
-local NewKey = require('locks.new-key')
+local NewKey = require('locks.create-with-ttl')
 
 local Overflow = {}
 
@@ -150,7 +150,7 @@ local function copy_oldest(lock, count)
     table.insert(expiries, Form.digits(holder.expires_at))
     table.insert(expiries, holder.attempt)
   end
-  local ttl_ms = Lifetimes.renew_other_keys(lock)
+  local ttl_ms = Ttl.renew_other_keys(lock)
   if lock.record.overflow_weight > 0 then
     redis.call('HSET', keys.holders, unpack(entries))
     redis.call('ZADD', keys.expiries, unpack(expiries))

@@ -11,10 +11,10 @@
 --
 -- Legacy builds wrote fractional tickets, which are truncated where an integer is needed.
 local Clock = require('locks.clock')
-local Form = require('locks.form')
-local Lifetimes = require('locks.lifetimes')
-local NewKey = require('locks.new-key')
-local Recent = require('locks.recent')
+local Form = require('locks.delimited')
+local Ttl = require('locks.ttl')
+local NewKey = require('locks.create-with-ttl')
+local Recent = require('locks.recent-attempts')
 local Waiter = require('locks.waiter')
 
 local Queue = {}
@@ -31,7 +31,7 @@ function Queue.add(lock, ...)
   -- The set exists as long as the record counts waiters in it and its TTL hasn't expired.
   local key_exists = lock.record.waiters_behind > 0 and lock.record.keys_until > Clock.now()
   if key_exists then return redis.call('ZADD', lock.keys.queue, ...) end
-  return NewKey.zadd(lock.keys.queue, Lifetimes.renew_other_keys(lock), ...)
+  return NewKey.zadd(lock.keys.queue, Ttl.renew_other_keys(lock), ...)
 end
 
 function Queue.score(lock, waiter)

@@ -21,12 +21,12 @@
 --   waiters_behind    estimated number of waiters behind it (queue.lua); 0 only if there are none
 --   last_ticket       the latest ticket given to a waiter
 --   roll_call_since   when the first waiter's liveness check started (liveness.lua), or 0
---   keys_until        when the lock's other keys expire (lifetimes.lua)
+--   keys_until        when the lock's other keys expire (ttl.lua)
 --   unknown_fields    fields added by a newer version (extra-fields.lua)
 local ExtraFields = require('locks.extra-fields')
 local Legacy = require('locks.legacy')
-local Form = require('locks.form')
-local SharedField = require('locks.shared-field')
+local Form = require('locks.delimited')
+local SharedHolders = require('locks.shared-holders')
 local Waiter = require('locks.waiter')
 
 local Record = {}
@@ -46,7 +46,7 @@ local STORED = {
     { 'owner', tostring },
     { 'attempt', tostring },
     { 'lock_delay_ms', tonumber },
-    -- Mutex: the holder's metadata, or "-". Other kinds: the holders (shared-field.lua).
+    -- Mutex: the holder's metadata, or "-". Other kinds: the holders (shared-holders.lua).
     { 'details', tostring },
     { 'released', tostring },
     { 'broken', tostring },
@@ -125,7 +125,7 @@ local function encode_shared(record, stored)
   }
   stored.used = record.overflow_weight
   Legacy.encode_shared(record, stored, shared)
-  stored.details = SharedField.encode(shared)
+  stored.details = SharedHolders.encode(shared)
 end
 
 -- Returns the record, or nil and a reason: "newer" for a newer version's format, which starts with "v" and a
@@ -140,7 +140,7 @@ function Record.decode(text)
   record.holders, record.overflow_weight, record.hidden = {}, 0, {}
   record.resized_at, record.roll_call_since = 0, 0
   if is_shared(record) then
-    local shared = SharedField.decode(stored.details)
+    local shared = SharedHolders.decode(stored.details)
     if not shared then return nil, 'newer' end
     decode_shared(record, stored, shared)
   else

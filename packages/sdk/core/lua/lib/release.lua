@@ -2,7 +2,7 @@
 local Commit = require('locks.commit')
 local Handover = require('locks.handover')
 local Holders = require('locks.holders')
-local Recent = require('locks.recent')
+local Recent = require('locks.recent-attempts')
 local Save = require('locks.save')
 
 local Release = {}

@@ -1,6 +1,6 @@
 -- Writes the record if it changed. This SET is the script's commit point.
-local Form = require('locks.form')
-local Lifetimes = require('locks.lifetimes')
+local Form = require('locks.delimited')
+local Ttl = require('locks.ttl')
 local Overflow = require('locks.overflow')
 local Record = require('locks.record')
 
@@ -15,7 +15,7 @@ end
 function Save.record(lock)
   Overflow.forget_hidden(lock)
   Overflow.make_room(lock)
-  local ttl_ms = Lifetimes.renew(lock)
+  local ttl_ms = Ttl.renew(lock)
   set_record(lock, 'PX', Form.digits(ttl_ms))
   Overflow.clean_up(lock)
 end

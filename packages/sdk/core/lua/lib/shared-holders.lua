@@ -1,8 +1,8 @@
 -- A semaphore or read/write lock stores its holders in one record field: a header and one row per holder,
 -- separated by ASCII 31.
-local Form = require('locks.form')
+local Form = require('locks.delimited')
 
-local SharedField = {}
+local SharedHolders = {}
 
 local VERSION = '2'
 local ROW_SEPARATOR = '\31'
@@ -60,7 +60,7 @@ local function encode_set(set)
 end
 
 -- Returns the header fields plus `holders` and the `hidden` set, or nil for a newer format.
-function SharedField.decode(text)
+function SharedHolders.decode(text)
   if text == '-' then text = EMPTY_HEADER end
   local rows = {}
   for row in string.gmatch(text, '[^' .. ROW_SEPARATOR .. ']+') do
@@ -76,7 +76,7 @@ function SharedField.decode(text)
   return shared
 end
 
-function SharedField.encode(shared)
+function SharedHolders.encode(shared)
   shared.version = VERSION
   shared.hidden_list = encode_set(shared.hidden)
   local rows = { Form.encode(HEADER, shared) }
@@ -86,4 +86,4 @@ function SharedField.encode(shared)
   return table.concat(rows, ROW_SEPARATOR)
 end
 
-return SharedField
+return SharedHolders

@@ -1,10 +1,10 @@
 -- In a quorum, an attempt may need multiple tries to win a majority. Each try has its own owner so that
--- withdrawing a failed try's vote can't remove the next try's vote (quorum/tries.ts):
+-- withdrawing a failed try's vote can't remove the next try's vote (quorum/try-acquire.ts):
 --
 --   "<attempt owner>.<client><counter>"
 local Attempts = require('locks.attempts')
 
-local Tries = {}
+local TryOwners = {}
 
 local COUNTER_LENGTH = 4
 
@@ -14,11 +14,11 @@ end
 
 -- Whether both tries come from the same client. If so, the try whose owner string sorts higher is the later
 -- one.
-function Tries.are_of_one_client(owner, other_owner)
+function TryOwners.are_of_one_client(owner, other_owner)
   return without_counter(owner) == without_counter(other_owner)
 end
 
-function Tries.belongs_to(owner, attempt_owner)
+function TryOwners.belongs_to(owner, attempt_owner)
   return string.sub(owner, 1, #attempt_owner + 1) == attempt_owner .. '.'
 end
 
@@ -28,12 +28,12 @@ end
 -- The marker is stored as a canceled attempt named "+<owner>" (no real attempt ID starts with "+"). It uses
 -- Attempts.cancel_other because the client doesn't know the owner in advance, so it can't put the marker's
 -- key in KEYS.
-function Tries.mark_as_shared(lock, owner)
+function TryOwners.mark_as_shared(lock, owner)
   Attempts.cancel_other(lock, '+' .. owner)
 end
 
-function Tries.is_shared(lock, owner)
+function TryOwners.is_shared(lock, owner)
   return Attempts.is_cancelled(lock, '+' .. owner)
 end
 
-return Tries
+return TryOwners

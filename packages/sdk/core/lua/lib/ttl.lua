@@ -2,9 +2,9 @@
 -- other keys are in use, they expire together with the record, because the record keeps a count of what they
 -- contain.
 local Clock = require('locks.clock')
-local Form = require('locks.form')
+local Form = require('locks.delimited')
 
-local Lifetimes = {}
+local Ttl = {}
 
 -- How long a record is kept after its last lease, so late requests get the right reply.
 local MEMORY_MS = 60000
@@ -40,7 +40,7 @@ end
 --
 -- `needed_until` only considers holders in the record, but the TTL covers overflow holders too. Each was
 -- counted while it was in the record, and `keys_until` never decreases while any of these keys is in use.
-function Lifetimes.renew_other_keys(lock)
+function Ttl.renew_other_keys(lock)
   local record = lock.record
   local needed = needed_until(record)
   if needed > record.keys_until then
@@ -53,16 +53,16 @@ function Lifetimes.renew_other_keys(lock)
 end
 
 -- Call just before saving the record. Returns its TTL.
-function Lifetimes.renew(lock)
-  if #other_keys_in_use(lock) > 0 then return Lifetimes.renew_other_keys(lock) end
+function Ttl.renew(lock)
+  if #other_keys_in_use(lock) > 0 then return Ttl.renew_other_keys(lock) end
   lock.record.keys_until = 0
   return needed_until(lock.record) - Clock.now()
 end
 
--- Like Lifetimes.renew, for a fast-path.lua mutex whose lease ends at `expires_at`.
-function Lifetimes.of_uncontended(mutex, expires_at)
+-- Like Ttl.renew, for a fast-path.lua mutex whose lease ends at `expires_at`.
+function Ttl.of_uncontended(mutex, expires_at)
   local last_event = math.max(expires_at, math.ceil(tonumber(mutex.fence) / 1000))
   return math.max(last_event + MEMORY_MS, tonumber(mutex.cancelled_until)) - Clock.now()
 end
 
-return Lifetimes
+return Ttl

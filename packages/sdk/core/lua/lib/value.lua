@@ -1,6 +1,6 @@
 -- Reads the string that `update` modifies. The client receives the value and its digest. When the client
 -- writes, it identifies the value it read by sending only the digest, which is short.
-local Text = require('locks.text')
+local Utf8Check = require('locks.utf8-check')
 
 local Value = {}
 
@@ -9,13 +9,13 @@ function Value.digest(value)
   return ''
 end
 
--- Returns {"found", value, digest, its measure (text.lua)} | {"missing"} | {"other-type"}.
+-- Returns {"found", value, digest, its measure (utf8-check.lua)} | {"missing"} | {"other-type"}.
 function Value.read(key)
   local value = redis.pcall('GET', key)
   -- GET failed. Return a status, because raising the error would keep the client from learning whether it
   -- has the lease.
   if type(value) == 'table' then return { 'other-type' } end
-  if value then return { 'found', value, Value.digest(value), { Text.measure(value) } } end
+  if value then return { 'found', value, Value.digest(value), { Utf8Check.measure(value) } } end
   return { 'missing' }
 end
 

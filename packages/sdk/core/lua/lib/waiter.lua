@@ -1,6 +1,6 @@
 -- A waiter is an attempt plus everything needed to grant it the lock. Its encoded form, the queue entry, is
 -- both passed to acquire.lua and stored in the queue. The client encodes it (target.ts).
-local Form = require('locks.form')
+local Form = require('locks.delimited')
 
 local Waiter = {}
 

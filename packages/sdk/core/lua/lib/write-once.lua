@@ -25,7 +25,7 @@
 --                              failure. `was_stopped`: an earlier execution called `begin`
 local Clock = require('locks.clock')
 local FastPath = require('locks.fast-path')
-local Form = require('locks.form')
+local Form = require('locks.delimited')
 local Holders = require('locks.holders')
 local Limits = require('locks.limits')
 local Lock = require('locks.lock')

@@ -2,7 +2,7 @@
 -- `call`: { args, task, job }, from `Begin.read`.
 local Clock = require('locks.clock')
 local Job = require('jobs.job')
-local Refuse = require('jobs.refuse')
+local Reject = require('jobs.rejections')
 local Start = require('jobs.start')
 local Task = require('runs.task')
 
@@ -71,29 +71,29 @@ local function is_reserved_for_other(call)
 end
 
 local function reply_without_lease(call)
-  if call.args.held_for_task then return Refuse.as_running(call, Clock.now() + call.args.lock_at_most_ms) end
+  if call.args.held_for_task then return Reject.as_running(call, Clock.now() + call.args.lock_at_most_ms) end
   -- Don't check for exhausted attempts if the task is recorded as running. `close_previous_attempt` would
   -- mark the running attempt as abandoned, and only a call with a lease may do that.
   if call.task.state ~= 'running' and has_no_attempt_left(call) then
     Start.close_previous_attempt(call)
-    return Refuse.as_exhausted(call)
+    return Reject.as_exhausted(call)
   end
-  if not Start.claim_arrival(call) then return Refuse.as_same_tick(call) end
-  return Refuse.as_busy(call)
+  if not Start.claim_arrival(call) then return Reject.as_same_tick(call) end
+  return Reject.as_busy(call)
 end
 
 local function reply_with_lease(call)
   if not Task.is_later_attempt(call.args, call.task) then return { 'stale', Clock.now() } end
   Start.close_previous_attempt(call)
-  if has_no_attempt_left(call) then return Refuse.as_exhausted(call) end
-  if is_reserved_for_other(call) then return Refuse.as_too_soon(call) end
+  if has_no_attempt_left(call) then return Reject.as_exhausted(call) end
+  if is_reserved_for_other(call) then return Reject.as_too_soon(call) end
   local attempt = Start.write_attempt(call)
   return Start.report(call, attempt, { must_be_listed = call.job.listed_until < Clock.now() })
 end
 
 function Begin.reply(call)
   local args, task = call.args, call.task
-  if task.state == 'succeeded' then return Refuse.as_succeeded(call) end
+  if task.state == 'succeeded' then return Reject.as_succeeded(call) end
   if not call.job then return { 'newer', Clock.now() } end
   if task.state == 'running' and Task.is_same_attempt(args, task) then
     -- The client resent the request that started this attempt. The first execution may have been interrupted
@@ -101,7 +101,7 @@ function Begin.reply(call)
     -- the job list, so tell it to.
     return Start.report(call, task, { must_be_listed = true })
   end
-  if may_still_run(call) then return Refuse.as_running(call, task.deadline) end
+  if may_still_run(call) then return Reject.as_running(call, task.deadline) end
   if args.fence == 0 then return reply_without_lease(call) end
   return reply_with_lease(call)
 end

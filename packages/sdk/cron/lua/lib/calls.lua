@@ -1,7 +1,7 @@
 -- Tracks, for each task, the recent calls that tried to acquire the lock and start an attempt in one
 -- request. A delayed start request is normally recognized as stale by its fencing token, but this combined
 -- request has no token yet. Without this tracking, a delayed one could use up an attempt that nobody runs.
-local Recent = require('locks.recent')
+local Recent = require('locks.recent-attempts')
 local Task = require('runs.task')
 local Ttl = require('runs.ttl')
 

@@ -93,7 +93,7 @@ function Job.add_start(job, changes, attempt)
 end
 
 -- Call this before `Runs.record_end`. Later scripts treat a finished run in the history as proof that the job
--- was updated too (refuse.lua).
+-- was updated too (rejections.lua).
 function Job.record_success(job, task, at, ttl_ms)
   if not job then return end
   local changes = {}

@@ -5,7 +5,7 @@ local Clock = require('locks.clock')
 local Job = require('jobs.job')
 local Runs = require('jobs.runs')
 
-local Refuse = {}
+local Reject = {}
 
 local function record_skip(call, reason)
   if not call.job then return end
@@ -32,7 +32,7 @@ local function next_turn(call, free_at)
   return free_at + others * call.args.lock_at_most_ms
 end
 
-function Refuse.as_succeeded(call)
+function Reject.as_succeeded(call)
   local task, job = call.task, call.job
   -- The script that recorded the success may have been interrupted before updating the job.
   if Runs.find_outdated(job, Runs.id(task), 'succeeded') then
@@ -44,12 +44,12 @@ function Refuse.as_succeeded(call)
   return { 'succeeded', Clock.now(), task.attempts, task.ended_at, task.result_stored, task.result, types }
 end
 
-function Refuse.as_running(call, deadline)
+function Reject.as_running(call, deadline)
   if call.args.final_if_running then record_skip(call, 'running') end
   return { 'running', Clock.now(), deadline }
 end
 
-function Refuse.as_busy(call)
+function Reject.as_busy(call)
   if not call.args.final_if_busy then return { 'busy', Clock.now(), '' } end
   record_skip(call, 'overlap')
   return { 'busy', Clock.now(), next_turn(call, Clock.now() + call.args.lock_at_most_ms) }
@@ -61,7 +61,7 @@ local function skip_as_too_soon(call, free_at)
 end
 
 -- Another occurrence started less than lockAtLeastForMs ago. Queuing calls wait out that period.
-function Refuse.as_too_soon(call)
+function Reject.as_too_soon(call)
   local free_at = call.job.reserved_until
   if not call.args.final_if_busy then return { 'soon', Clock.now(), free_at } end
   return skip_as_too_soon(call, free_at)
@@ -69,13 +69,13 @@ end
 
 -- Another occurrence arrived less than lockAtLeastForMs ago. This one duplicates that schedule tick, so it's
 -- skipped even if the call could wait.
-function Refuse.as_same_tick(call)
+function Reject.as_same_tick(call)
   return skip_as_too_soon(call, call.job.arrival_until)
 end
 
-function Refuse.as_exhausted(call)
+function Reject.as_exhausted(call)
   record_skip(call, 'exhausted')
   return { 'exhausted', Clock.now(), call.task.attempts, call.task.error or '' }
 end
 
-return Refuse
+return Reject

@@ -3,7 +3,7 @@
 --
 -- A skipped delivery's state is "skipped:<reason>". `ended_at` is 0 while running, `scheduled_at` is "-" if
 -- the occurrence isn't a time, and `details` is a JSON object that starts with the occurrence.
-local Form = require('locks.form')
+local Form = require('locks.delimited')
 local Ttl = require('runs.ttl')
 
 local Runs = {}

@@ -1,7 +1,7 @@
 -- The writes that begin.lua makes to start an attempt. `call`: { args, task, job }, from `Begin.read`.
 local Calls = require('jobs.calls')
 local Clock = require('locks.clock')
-local Form = require('locks.form')
+local Form = require('locks.delimited')
 local Job = require('jobs.job')
 local Runs = require('jobs.runs')
 local Task = require('runs.task')

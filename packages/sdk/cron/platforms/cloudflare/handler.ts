@@ -4,10 +4,10 @@ import { parseSchedule } from "../../schedule/schedule.ts";
 import { warmUpSchedules } from "../../schedule/warm-up.ts";
 import { type CronHandlerOptions, createHandler, type ScheduledRun } from "../handler.ts";
 import { requireDone } from "../responses.ts";
+import { type CloudflareContext, finishAllWork } from "./background-work.ts";
 import { asController, type Controller, checkArguments } from "./controller.ts";
 import { chooseTtlMs, MAX_WAIT_REQUESTS, TRIGGER_LIMIT_MS } from "./lease.ts";
 import { type CloudflareTrigger, fromCloudflare } from "./occurrence.ts";
-import { type CloudflareContext, finishAllWork } from "./work.ts";
 
 const CLOUDFLARE = {
   maker: "cloudflareCron",

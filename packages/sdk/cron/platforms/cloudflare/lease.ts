@@ -1,4 +1,4 @@
-import { MINUTE_MS } from "../../../runs/check.ts";
+import { MINUTE_MS } from "../../../runs/validate.ts";
 import { parseSchedule } from "../../schedule/schedule.ts";
 import type { CloudflareTrigger } from "./occurrence.ts";
 

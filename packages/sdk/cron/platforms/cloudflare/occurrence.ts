@@ -1,4 +1,4 @@
-import { MINUTE_MS } from "../../../runs/check.ts";
+import { MINUTE_MS } from "../../../runs/validate.ts";
 import type { CronRunOptions } from "../../job/options.ts";
 
 /** The Cron Trigger passed to `scheduled`. */

@@ -1,6 +1,6 @@
-import { checkObject } from "../../../core/check.ts";
 import { raceTimeout, systemClock } from "../../../core/clock.ts";
 import { HoldfastError, invalid } from "../../../core/errors.ts";
+import { checkObject } from "../../../core/validate.ts";
 import { isUnsuccessfulResponse } from "../../../runs/results/response-rule.ts";
 import type { Outcome } from "../../job/outcome.ts";
 import { type CronHandlerOptions, createHandler } from "../handler.ts";
@@ -8,7 +8,7 @@ import { findJobName, type JobName } from "../job-name.ts";
 import { requireDone } from "../responses.ts";
 import { withRun } from "../with-run.ts";
 import { callHandler, type LambdaHandler } from "./call.ts";
-import { describeInvocation } from "./firing.ts";
+import { describeInvocation } from "./invocation.ts";
 import type { ScheduledEvent } from "./occurrence.ts";
 import { untilNextRateMs } from "./rate.ts";
 

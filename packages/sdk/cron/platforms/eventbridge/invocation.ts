@@ -1,6 +1,6 @@
-import type { Origin } from "../../job/origin.ts";
+import type { Origin } from "../../job/delivery-origin.ts";
 import { parseTime } from "../../schedule/iso-time.ts";
-import { fitTrigger } from "../trigger.ts";
+import { fitTrigger } from "../trigger-name.ts";
 import { describeTime, NO_TIME, readEvent, SET_INPUT } from "./occurrence.ts";
 
 interface Invocation {

@@ -1,4 +1,4 @@
-import { DAY_MS, MINUTE_MS } from "../../../runs/check.ts";
+import { DAY_MS, MINUTE_MS } from "../../../runs/validate.ts";
 import type { Outcome } from "../../job/outcome.ts";
 
 /**

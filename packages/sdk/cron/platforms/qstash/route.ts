@@ -1,11 +1,11 @@
-import { checkObject } from "../../../core/check.ts";
 import { invalid } from "../../../core/errors.ts";
 import { processEnv, readVariable } from "../../../core/platform.ts";
 import type { Store } from "../../../core/store/store.ts";
-import { MINUTE_MS } from "../../../runs/check.ts";
+import { checkObject } from "../../../core/validate.ts";
 import type { NotInferred } from "../../../runs/no-infer.ts";
 import { FailedResponse, isResponse } from "../../../runs/results/response-rule.ts";
 import { asThrownSuccess } from "../../../runs/results/thrown-success.ts";
+import { MINUTE_MS } from "../../../runs/validate.ts";
 import { type CronHandlerOptions, createHandler } from "../handler.ts";
 import { findJobName, type JobName, missingNameResponse } from "../job-name.ts";
 import { answerFor, holdfastErrorResponse } from "../responses.ts";

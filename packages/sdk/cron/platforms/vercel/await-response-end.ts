@@ -1,5 +1,5 @@
 import type { ScheduledRun } from "../handler.ts";
-import type { Exchange } from "./exchange.ts";
+import type { Exchange } from "./request-adapter.ts";
 
 /**
  * Waits for the response to end after the handler returns, because a callback may still be working. The handler may

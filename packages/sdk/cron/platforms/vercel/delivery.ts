@@ -1,6 +1,5 @@
 import { createBackground } from "../../../core/background.ts";
 import { processEnv, readVariable } from "../../../core/platform.ts";
-import { MINUTE_MS } from "../../../runs/check.ts";
 import {
   classifyResponse,
   FailedResponse,
@@ -8,14 +7,15 @@ import {
   mayBeTimeout,
   UnsuccessfulWork,
 } from "../../../runs/results/response-rule.ts";
+import { MINUTE_MS } from "../../../runs/validate.ts";
 import { type CronHandlerOptions, createHandler, type ScheduledRun } from "../handler.ts";
 import { findJobName, type JobName, missingNameResponse } from "../job-name.ts";
 import { holdfastErrorResponse, responseWithAdvice } from "../responses.ts";
 import { hasSecret, readSecrets } from "../secret.ts";
 import { findTimeLimit } from "../vercel-deadline.ts";
-import { refuseCaller } from "./caller.ts";
-import type { Exchange } from "./exchange.ts";
-import { describeFiring } from "./firing.ts";
+import { describeFiring } from "./invocation.ts";
+import type { Exchange } from "./request-adapter.ts";
+import { refuseCaller } from "./unauthorized.ts";
 
 /** Vercel terminates a function after five minutes unless it sets `maxDuration`. */
 const DEFAULT_LIMIT_MS = 5 * MINUTE_MS;

@@ -1,9 +1,9 @@
+import type { Origin } from "../../job/delivery-origin.ts";
 import type { CronRunOptions } from "../../job/options.ts";
-import type { Origin } from "../../job/origin.ts";
 import { occurrenceByHand } from "../../schedule/occurrence.ts";
-import { fitTrigger } from "../trigger.ts";
-import type { WebRequest } from "./exchange.ts";
+import { fitTrigger } from "../trigger-name.ts";
 import { findLongestDelayMs, fromVercel, readScheduleName } from "./occurrence.ts";
+import type { WebRequest } from "./request-adapter.ts";
 
 /** Returns an environment variable, or "" if it isn't set. */
 export type ReadVariable = (name: string) => string;

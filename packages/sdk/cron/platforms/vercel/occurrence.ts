@@ -1,5 +1,5 @@
 import { invalid } from "../../../core/errors.ts";
-import { HOUR_MS, MINUTE_MS } from "../../../runs/check.ts";
+import { HOUR_MS, MINUTE_MS } from "../../../runs/validate.ts";
 import type { CronRunOptions } from "../../job/options.ts";
 import { parseStored, timesBetween } from "../../schedule/schedule.ts";
 

@@ -6,7 +6,7 @@ import {
   nodeEnded,
   toWebRequest,
   writeResponse,
-} from "./node-exchange.ts";
+} from "./node-request-adapter.ts";
 
 // Each framework passes requests to routes differently. None is imported here, so they're detected by shape.
 

@@ -1,10 +1,10 @@
 import type { NotInferred } from "../../../runs/no-infer.ts";
 import type { CronHandlerOptions, ScheduledRun } from "../handler.ts";
 import type { JobName } from "../job-name.ts";
-import { awaitEnd } from "./await-end.ts";
+import { awaitEnd } from "./await-response-end.ts";
 import { createDelivery } from "./delivery.ts";
-import { type RouteAnswer, type RouteInput, readExchange } from "./exchange.ts";
-import { watchNext } from "./watch-next.ts";
+import { type RouteAnswer, type RouteInput, readExchange } from "./request-adapter.ts";
+import { watchNext } from "./track-next-callback.ts";
 
 /**
  * Creates a route for a Vercel schedule or cron job that runs your function once per scheduled time of each schedule

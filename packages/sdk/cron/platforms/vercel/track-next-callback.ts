@@ -1,4 +1,4 @@
-import type { Exchange } from "./exchange.ts";
+import type { Exchange } from "./request-adapter.ts";
 
 /** Express treats any other truthy value as an error. */
 const NO_ERRORS: readonly unknown[] = ["route", "router"];

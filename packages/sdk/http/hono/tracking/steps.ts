@@ -2,7 +2,7 @@ import type { Context, Next } from "hono";
 import type { RouterRoute } from "hono/types";
 import { invalid } from "../../../core/errors.ts";
 import { runWithOwnHeaders, separateHeaders } from "./late-headers.ts";
-import { runMounted } from "./mounted.ts";
+import { runMounted } from "./mounted-apps.ts";
 import { matchedEntries, type RouterEntry } from "./router.ts";
 import { beginRun, recordEnd, recordError, type Step, type StepRun } from "./step-run.ts";
 

@@ -2,7 +2,7 @@
 --
 -- A record's `format` is 1 if missing. Newer versions may add fields, which this version preserves. If they
 -- change what a field or key means, they increment the format, and this version leaves the record alone.
-local Form = require('locks.form')
+local Form = require('locks.delimited')
 local Reply = require('locks.reply')
 
 local Hash = {}

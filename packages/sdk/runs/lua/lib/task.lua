@@ -5,7 +5,7 @@
 -- `Task.write`. Writes before that commit have no effect on their own. Writes after it are redone by a retry
 -- or a subsequent request.
 local Clock = require('locks.clock')
-local Form = require('locks.form')
+local Form = require('locks.delimited')
 local Hash = require('runs.hash')
 local Ttl = require('runs.ttl')
 

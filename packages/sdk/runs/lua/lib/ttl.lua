@@ -1,6 +1,6 @@
 -- A script can be terminated after any command, so each key gets its TTL before it's written. Otherwise,
 -- keys could persist forever.
-local Form = require('locks.form')
+local Form = require('locks.delimited')
 local Reply = require('locks.reply')
 
 local Ttl = {}

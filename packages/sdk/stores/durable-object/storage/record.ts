@@ -1,5 +1,5 @@
 import { writtenByNewerVersion } from "../../../core/commands/script-caller.ts";
-import { HOUR_MS } from "../../../runs/check.ts";
+import { HOUR_MS } from "../../../runs/validate.ts";
 import type { TableName } from "../../memory/database/database.ts";
 import type { Expiring } from "../../memory/database/table.ts";
 import { type Lock, withLifetime } from "../../memory/lock/lock.ts";

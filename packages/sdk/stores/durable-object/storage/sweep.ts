@@ -1,4 +1,4 @@
-import { DAY_MS, HOUR_MS } from "../../../runs/check.ts";
+import { DAY_MS, HOUR_MS } from "../../../runs/validate.ts";
 import type { Storage } from "../platform.ts";
 import { MAX_PARTS } from "./addresses.ts";
 import { deleteRecord, listExpiries } from "./rows.ts";

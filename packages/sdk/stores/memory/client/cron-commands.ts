@@ -4,7 +4,7 @@ import type { OnceCommands } from "../../../once/commands/once-commands.ts";
 import type { CombinedJobCommands } from "../../../runs/commands/combined-job-commands.ts";
 import type { CronStoreCommands } from "../../../runs/commands/cron-store.ts";
 import type { InspectsLocks } from "../../../runs/commands/task-reader.ts";
-import type { Reading, RunningAttempt } from "../jobs/running.ts";
+import type { Reading, RunningAttempt } from "../jobs/running-attempt.ts";
 import { KEEP_MS } from "../lock/lock.ts";
 import { sender } from "./send.ts";
 

@@ -11,7 +11,7 @@ import {
   refuseAsRunning,
   refuseAsSucceeded,
   refuseAsTooSoon,
-} from "./refusals.ts";
+} from "./rejections.ts";
 import {
   compareAttempts,
   findTask,

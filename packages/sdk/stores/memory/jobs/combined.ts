@@ -1,6 +1,6 @@
 import type { AcquireMode } from "../../../core/commands/lease-commands.ts";
+import type { AcquiredWith } from "../../../core/commands/piggyback.ts";
 import type { Claim } from "../../../core/commands/target.ts";
-import type { AcquiredWith } from "../../../core/commands/work.ts";
 import type { FinishedWithRelease } from "../../../runs/commands/combined-commands.ts";
 import type { ArrivalRequest, JobCall } from "../../../runs/commands/combined-job-commands.ts";
 import type { BeginReply, FinishAsk } from "../../../runs/commands/task-commands.ts";

@@ -1,5 +1,5 @@
-import { TASK_LIMITS } from "../../../runs/check.ts";
 import type { BeginAsk, RunRecord, Task } from "../../../runs/commands/task-commands.ts";
+import { TASK_LIMITS } from "../../../runs/validate.ts";
 import { openTable, type Step } from "../database/database.ts";
 import type { Table } from "../database/table.ts";
 

@@ -1,5 +1,5 @@
-import { MAX_EARLY_MS } from "../../../runs/check.ts";
 import type { BeginAsk } from "../../../runs/commands/task-commands.ts";
+import { MAX_EARLY_MS } from "../../../runs/validate.ts";
 import { openTable, type Step } from "../database/database.ts";
 import type { Table } from "../database/table.ts";
 

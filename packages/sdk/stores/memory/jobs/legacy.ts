@@ -1,5 +1,5 @@
-import { DAY_MS } from "../../../runs/check.ts";
 import type { BeginAsk } from "../../../runs/commands/task-commands.ts";
+import { DAY_MS } from "../../../runs/validate.ts";
 
 /** Matches a schedule of five or six fields whose day, month, and weekday fields are all `*`. */
 const EVERY_DAY = /^(\S+ ){2,3}\* \* \*$/;

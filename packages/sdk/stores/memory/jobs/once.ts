@@ -1,14 +1,14 @@
 import type { AcquireMode } from "../../../core/commands/lease-commands.ts";
+import type { AcquiredWith, ReleasedWith } from "../../../core/commands/piggyback.ts";
 import type { Claim } from "../../../core/commands/target.ts";
-import type { AcquiredWith, ReleasedWith } from "../../../core/commands/work.ts";
 import type {
   OnceBeginReply,
   OnceBeginRequest,
   OnceCallId,
   OnceFinishRequest,
 } from "../../../once/commands/once-commands.ts";
-import { fingerprintsDiffer } from "../../../runs/check.ts";
 import type { FinishReply } from "../../../runs/commands/task-commands.ts";
+import { fingerprintsDiffer } from "../../../runs/validate.ts";
 import type { Step } from "../database/database.ts";
 import { acquire } from "../lock/acquire.ts";
 import { findOwnLease } from "../lock/holders.ts";

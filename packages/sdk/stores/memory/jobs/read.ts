@@ -10,7 +10,7 @@ import type {
 import type { Step } from "../database/database.ts";
 import { copyJson, hasStarted, histories } from "./history.ts";
 import { jobs } from "./job.ts";
-import type { HasEnded } from "./running.ts";
+import type { HasEnded } from "./running-attempt.ts";
 import { findTask, hasSharedResult, runId, type TaskState } from "./task.ts";
 
 export function look(

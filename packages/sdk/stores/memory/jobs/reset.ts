@@ -1,7 +1,7 @@
 import type { ForgetAsk, Reopened, Task } from "../../../runs/commands/task-commands.ts";
 import type { Step } from "../database/database.ts";
 import { endRun } from "./history.ts";
-import type { HasEnded } from "./running.ts";
+import type { HasEnded } from "./running-attempt.ts";
 import { findTask, runId } from "./task.ts";
 
 export function reopen(step: Step, id: Task, force: boolean, hasEnded: HasEnded): Reopened {

@@ -1,5 +1,5 @@
-import { fingerprintsDiffer } from "../../../runs/check.ts";
 import type { BeginAsk, Task, TaskLock } from "../../../runs/commands/task-commands.ts";
+import { fingerprintsDiffer } from "../../../runs/validate.ts";
 import { openTable, type Step } from "../database/database.ts";
 import type { Table } from "../database/table.ts";
 

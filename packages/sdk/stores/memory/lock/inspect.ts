@@ -3,7 +3,7 @@ import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import type { ListedLock } from "../../../core/commands/records.ts";
 import type { HolderReply, InspectReply, WaiterReply } from "../../../core/commands/replies.ts";
 import type { AttemptTerms } from "../../../core/commands/target.ts";
-import type { Json } from "../../../core/values.ts";
+import type { Json } from "../../../core/types.ts";
 import type { Step } from "../database/database.ts";
 import { byExpiry, usedWeight } from "./holders.ts";
 import { findLock, type Holder, readLock, type Waiter } from "./lock.ts";

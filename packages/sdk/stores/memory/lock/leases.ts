@@ -1,6 +1,6 @@
 import type { ConvertReply } from "../../../core/commands/replies.ts";
 import type { Claim, Target } from "../../../core/commands/target.ts";
-import type { LeaseMode } from "../../../core/values.ts";
+import type { LeaseMode } from "../../../core/types.ts";
 import type { Step } from "../database/database.ts";
 import { kindMismatch, names } from "../database/names.ts";
 import { endLease, expireLeases, findOwnLease, hasRoom, nextFence, prolong, raiseFence } from "./holders.ts";

@@ -1,5 +1,5 @@
 import type { AttemptTerms, Claim, LockKind, Target } from "../../../core/commands/target.ts";
-import type { LeaseMode } from "../../../core/values.ts";
+import type { LeaseMode } from "../../../core/types.ts";
 import type { Step } from "../database/database.ts";
 import { kindMismatch, names } from "../database/names.ts";
 

@@ -1,7 +1,7 @@
 import type { RefObject } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { InspectionBody } from "../../../protocol/index.ts";
-import { nameInMetadata } from "../../../protocol/plain.ts";
+import { nameInMetadata } from "../../../protocol/shared-types.ts";
 import { now } from "../api/clock.ts";
 import { age, count } from "./format.ts";
 import { MetadataLine, Who } from "./text.tsx";

@@ -1,7 +1,7 @@
 import type { JobRow } from "../state/jobs.ts";
 import { linkTo } from "../state/route.ts";
 import { describeProblem, findLatest, stateOfJob } from "../state/runs.ts";
-import { Mark, RUN_MARKS, State } from "./marks.tsx";
+import { Mark, RUN_MARKS, State } from "./status-icons.tsx";
 import { Text } from "./text.tsx";
 import { FromNow, since } from "./values.tsx";
 import { Table } from "./view.tsx";

@@ -4,7 +4,7 @@ import type { InspectionBody, NodesBody } from "../../../protocol/index.ts";
 import { useAnswer } from "../state/refresher.ts";
 import type { Session } from "../state/session.ts";
 import { age, duration } from "./format.ts";
-import { type MarkOf, State } from "./marks.tsx";
+import { type MarkOf, State } from "./status-icons.tsx";
 import { Who } from "./text.tsx";
 import { Fence } from "./values.tsx";
 import { Table, Trouble } from "./view.tsx";

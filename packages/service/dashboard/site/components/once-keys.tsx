@@ -13,7 +13,7 @@ import type { Session } from "../state/session.ts";
 import { useSending } from "./dialog.tsx";
 import { ForgetDialog } from "./forget-dialog.tsx";
 import { count } from "./format.ts";
-import { type MarkOf, RUN_MARKS, State } from "./marks.tsx";
+import { type MarkOf, RUN_MARKS, State } from "./status-icons.tsx";
 import { ErrorText, Metadata, Text } from "./text.tsx";
 import { At, FromNow } from "./values.tsx";
 import { Fact, Trouble } from "./view.tsx";

@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
 import { type Calendar, type Slot, STEPS, slotName, type Unit } from "../state/calendar.ts";
-import { Mark, RUN_MARKS } from "./marks.tsx";
+import { Mark, RUN_MARKS } from "./status-icons.tsx";
 
 interface Props {
   readonly calendar: Calendar;

@@ -1,5 +1,5 @@
 import type { LockEventBody, LockRow, StuckBody } from "../../../protocol/index.ts";
-import { nameInMetadata } from "../../../protocol/plain.ts";
+import { nameInMetadata } from "../../../protocol/shared-types.ts";
 import { now } from "../api/clock.ts";
 import { useAnswer } from "../state/refresher.ts";
 import { linkTo } from "../state/route.ts";

@@ -1,4 +1,4 @@
-import { nameInMetadata } from "../../../protocol/plain.ts";
+import { nameInMetadata } from "../../../protocol/shared-types.ts";
 import { plain, shaped } from "./format.ts";
 
 /** Renders untrusted text so it can't inject markup, change the surrounding text direction, or hide characters. */

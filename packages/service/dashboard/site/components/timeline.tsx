@@ -5,7 +5,7 @@ import { buildLanes, buildSpans, findStart, type Span } from "../state/spans.ts"
 import { Chart } from "./chart.tsx";
 import { Choice } from "./fields.tsx";
 import { duration, plain, plural, time } from "./format.ts";
-import { Legend, Mark } from "./marks.tsx";
+import { Legend, Mark } from "./status-icons.tsx";
 
 const MAX_LANES = 10;
 /** The chart shows only a few waiters, because their bars look alike and the queue below already lists them. */

@@ -1,7 +1,7 @@
 import { render } from "preact";
 import "../styles/tokens.css";
 import "../styles/base.css";
-import "../styles/frame.css";
+import "../styles/layout.css";
 import "../styles/docs.css";
 import { type Api, describeType, type EntryProps, key, outline, Prose, Try } from "./api.tsx";
 

@@ -1,5 +1,5 @@
 import { type Signal, signal } from "@preact/signals";
-import { UNUSED_AFTER_MS } from "./pace.ts";
+import { UNUSED_AFTER_MS } from "./poll-interval.ts";
 
 /** Whether this tab is idle. `attention` emits `unused` and `used` when this changes. */
 export const isUnused: Signal<boolean> = signal(false);

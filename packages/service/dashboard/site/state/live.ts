@@ -2,7 +2,7 @@ import { type Signal, signal } from "@preact/signals";
 import { createParser } from "eventsource-parser";
 import type { LockEventBody } from "../../../protocol/index.ts";
 import { type Api, ApiError } from "../api/client.ts";
-import { attention, isUnused } from "./attention.ts";
+import { attention, isUnused } from "./idle.ts";
 import { until } from "./refresher.ts";
 
 const FIRST_RETRY_MS = 500;

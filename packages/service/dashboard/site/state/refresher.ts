@@ -1,8 +1,8 @@
 import { type Signal, signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import { ApiError, type Query } from "../api/client.ts";
-import { attention, unusedMsAt } from "./attention.ts";
-import { slowDown } from "./pace.ts";
+import { attention, unusedMsAt } from "./idle.ts";
+import { slowDown } from "./poll-interval.ts";
 import type { Session } from "./session.ts";
 
 export interface Pace {

@@ -1,7 +1,7 @@
 import type { AuditEntry } from "../../../protocol/index.ts";
-import { Text } from "../parts/text.tsx";
-import { At } from "../parts/values.tsx";
-import { Empty, Loaded, Table, Title } from "../parts/view.tsx";
+import { Text } from "../components/text.tsx";
+import { At } from "../components/values.tsx";
+import { Empty, Loaded, Table, Title } from "../components/view.tsx";
 import { useAnswer } from "../state/refresher.ts";
 import type { Session } from "../state/session.ts";
 

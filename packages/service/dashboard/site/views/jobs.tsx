@@ -1,9 +1,9 @@
 import { useSignal } from "@preact/signals";
-import { Pager, Search, usePages } from "../parts/fields.tsx";
-import { count, plural } from "../parts/format.ts";
-import { JobTable } from "../parts/job-table.tsx";
-import { RunAgainDialog } from "../parts/run-again.tsx";
-import { Empty, Loaded, Title } from "../parts/view.tsx";
+import { Pager, Search, usePages } from "../components/fields.tsx";
+import { count, plural } from "../components/format.ts";
+import { JobTable } from "../components/job-table.tsx";
+import { RunAgainDialog } from "../components/run-again.tsx";
+import { Empty, Loaded, Title } from "../components/view.tsx";
 import { type JobList, loadJobs } from "../state/jobs.ts";
 import { useRefresher } from "../state/refresher.ts";
 import { choices } from "../state/route.ts";

@@ -1,11 +1,11 @@
 import { useSignal } from "@preact/signals";
 import type { CreatedKey, KeyInfo } from "../../../protocol/index.ts";
-import { Pager, Search, usePages } from "../parts/fields.tsx";
-import { day, duration, plural } from "../parts/format.ts";
-import { CreateKeyDialog, NewKeyDialog, RevokeDialog } from "../parts/key-dialogs.tsx";
-import { Text } from "../parts/text.tsx";
-import { FromNow } from "../parts/values.tsx";
-import { Empty, Loaded, Table, Title } from "../parts/view.tsx";
+import { Pager, Search, usePages } from "../components/fields.tsx";
+import { day, duration, plural } from "../components/format.ts";
+import { CreateKeyDialog, NewKeyDialog, RevokeDialog } from "../components/key-dialogs.tsx";
+import { Text } from "../components/text.tsx";
+import { FromNow } from "../components/values.tsx";
+import { Empty, Loaded, Table, Title } from "../components/view.tsx";
 import { useAnswer } from "../state/refresher.ts";
 import { choices } from "../state/route.ts";
 import type { Session } from "../state/session.ts";

@@ -1,10 +1,10 @@
 import { candidateKeys, possibleOnceKeys } from "@holdfast/sdk/internal";
 import { useSignal } from "@preact/signals";
 import { ApiError } from "../api/client.ts";
-import { useSending } from "../parts/dialog.tsx";
-import { Choice, Search } from "../parts/fields.tsx";
-import { OnceKeys } from "../parts/once-keys.tsx";
-import { Empty, Title } from "../parts/view.tsx";
+import { useSending } from "../components/dialog.tsx";
+import { Choice, Search } from "../components/fields.tsx";
+import { OnceKeys } from "../components/once-keys.tsx";
+import { Empty, Title } from "../components/view.tsx";
 import { mayReadKey } from "../state/once.ts";
 import { choices, choose } from "../state/route.ts";
 import type { Session } from "../state/session.ts";

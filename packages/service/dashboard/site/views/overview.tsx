@@ -1,10 +1,10 @@
 import type { OverviewBody } from "../../../protocol/index.ts";
-import { Chart } from "../parts/chart.tsx";
-import { Choice } from "../parts/fields.tsx";
-import { count, duration, percent, time } from "../parts/format.ts";
-import { type Colour, Legend } from "../parts/marks.tsx";
-import { Nodes } from "../parts/nodes.tsx";
-import { Empty, Fact, Loaded, Table, Title } from "../parts/view.tsx";
+import { Chart } from "../components/chart.tsx";
+import { Choice } from "../components/fields.tsx";
+import { count, duration, percent, time } from "../components/format.ts";
+import { Nodes } from "../components/nodes.tsx";
+import { type Colour, Legend } from "../components/status-icons.tsx";
+import { Empty, Fact, Loaded, Table, Title } from "../components/view.tsx";
 import { useAnswer } from "../state/refresher.ts";
 import { choices, choose } from "../state/route.ts";
 import type { Session } from "../state/session.ts";

@@ -1,5 +1,5 @@
+import { useSending } from "../components/dialog.tsx";
 import icon from "../icon.svg";
-import { useSending } from "../parts/dialog.tsx";
 import { endedBecause, signIn, TENANT_PATTERN } from "../state/session.ts";
 
 export function SignInView() {

@@ -2,7 +2,7 @@ import type { AcquireMode } from "../../../../../packages/sdk/core/commands/leas
 import type { LatchAsk } from "../../../../../packages/sdk/core/commands/lock-commands.ts";
 import type { Target } from "../../../../../packages/sdk/core/commands/target.ts";
 import { READ_WRITE_CAPACITY } from "../../../../../packages/sdk/core/limits.ts";
-import type { LeaseMode } from "../../../../../packages/sdk/core/values.ts";
+import type { LeaseMode } from "../../../../../packages/sdk/core/types.ts";
 import { hashAttempt } from "../../../../../packages/sdk/stores/memory/lock/inspect.ts";
 import type { Request } from "../../../../../packages/sdk/stores/memory/lock/lock.ts";
 import type { Move } from "../compare.ts";
