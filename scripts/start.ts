@@ -1,6 +1,6 @@
 import { once as firstEvent } from "node:events";
 import type * as Gateway from "../packages/dev/gateway/index.ts";
-import { type Client, httpClient, runContest, sdkClient } from "./start/contest.ts";
+import { type Client, httpClient, runContest, sdkClient } from "./start/demo.ts";
 import { faultsOf, GRANT_HEADER, grantLine, nextSteps, resultTable, watchForEnd } from "./start/report.ts";
 import { HOST, readOptions, type StartOptions, startService, takenPorts, USAGE } from "./start/service.ts";
 

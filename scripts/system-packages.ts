@@ -1,7 +1,7 @@
 import { isCi } from "../packages/dev/testing/node/engines.ts";
 import { findProgram, redisServerPath } from "../packages/dev/testing/node/redis-process.ts";
-import { installOnDebian } from "./programs/debian.ts";
-import { bringRedisServer } from "./programs/redis-server.ts";
+import { installOnDebian } from "./installers/debian.ts";
+import { bringRedisServer } from "./installers/redis-server.ts";
 
 // `node scripts/system-packages.ts redis-server chromium` checks for test dependencies that npm can't install. Redis is
 // installed in `node_modules`, never system-wide. The others are only installed when running as root on Debian, as in a

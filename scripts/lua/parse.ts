@@ -1,5 +1,5 @@
 import luaparse, { type Node, type Statement as SyntaxStatement } from "luaparse";
-import { expandForms } from "./forms.ts";
+import { expandForms } from "./delimited.ts";
 import { type Reference, rangeOf, requiredBy, resolveNames } from "./names.ts";
 
 /** A token without surrounding whitespace. Locals already have their short names. */

@@ -1,5 +1,5 @@
 import { redisServerPath } from "../../packages/dev/testing/node/redis-process.ts";
-import { bringRedisServer } from "../programs/redis-server.ts";
+import { bringRedisServer } from "../installers/redis-server.ts";
 
 // Installs a database server for `npm start` if there isn't one. It goes in this checkout, where `npm test` also finds
 // it. If that fails, the gateway runs Valkey as WebAssembly.

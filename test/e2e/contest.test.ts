@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { type Client, runContest } from "../../scripts/start/contest.ts";
+import { type Client, runContest } from "../../scripts/start/demo.ts";
 import { faultsOf } from "../../scripts/start/report.ts";
 
 const meter = {

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { bringRedisServer } from "../../scripts/programs/redis-server.ts";
+import { bringRedisServer } from "../../scripts/installers/redis-server.ts";
 
 // Tests `npm start` and `npm test` on a machine without Redis or a conda-forge installer.
 

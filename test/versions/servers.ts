@@ -2,8 +2,8 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { delimiter } from "node:path";
 import { fileURLToPath } from "node:url";
-import { findCondaInstaller, installFromConda } from "../../scripts/programs/conda.ts";
-import { serversHome } from "../../scripts/programs/redis-server.ts";
+import { findCondaInstaller, installFromConda } from "../../scripts/installers/conda.ts";
+import { serversHome } from "../../scripts/installers/redis-server.ts";
 
 // `npm test -- versions servers` runs the Lua script tests on other server versions, from the oldest supported to the
 // newest. The servers are installed from conda-forge into node_modules/.servers.

@@ -1,12 +1,12 @@
 import type { Bench } from "./bench.ts";
+import { objectCounts } from "./durable-object/counts.ts";
+import { objectGrants, objectHandover } from "./durable-object/handover.ts";
 import { callCpu, workerCpu } from "./edge/cpu.ts";
 import { roundTrips } from "./edge/round-trips.ts";
 import { costPerItem, WORKS } from "./growth.ts";
 import { CROWDS, marketplace } from "./marketplace/marketplace.ts";
-import { objectCounts } from "./object/counts.ts";
-import { objectGrants, objectHandover } from "./object/times.ts";
+import { redisSemaphore, redlock, redlockUniversal, upstashLock, verrou } from "./peers/libraries.ts";
 import { holdfast, holdfastPolling, holdfastShort, type Peer } from "./peers/peer.ts";
-import { redisSemaphore, redlock, redlockUniversal, upstashLock, verrou } from "./peers/rivals.ts";
 import { type ContentionScenario, contention } from "./scenarios/contention.ts";
 import { CONTENDED, FREE } from "./scenarios/cost.ts";
 import { lostReply, silentServer } from "./scenarios/faults.ts";

@@ -6,9 +6,9 @@ import { redisServerPath } from "../../packages/dev/testing/node/index.ts";
 import { conditions } from "../support/conditions.ts";
 import { withResults } from "../support/markdown.ts";
 import { type Bench, createMeasurements, type Row } from "./bench.ts";
+import { objectCountTable } from "./durable-object/counts.ts";
 import { roundTripTables } from "./edge/round-trips.ts";
 import { type EngineName, startNetwork } from "./network.ts";
-import { objectCountTable } from "./object/counts.ts";
 import { DEFAULT_PARTS, PARTS } from "./plan.ts";
 import { tables, tablesWithSpread } from "./table.ts";
 

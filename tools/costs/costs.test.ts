@@ -2,10 +2,10 @@ import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, it, test } from "vitest";
 import { newMark, newName } from "../bench/bench.ts";
 import { type Network, startNetwork } from "../bench/network.ts";
+import { redlock, upstashLock } from "../bench/peers/libraries.ts";
 import { holdfast } from "../bench/peers/peer.ts";
-import { redlock, upstashLock } from "../bench/peers/rivals.ts";
 import { type Cost, measureCosts } from "./costs.ts";
-import { measureMonths } from "./months.ts";
+import { measureMonths } from "./measure-monthly.ts";
 
 /** A long-polling wait can vary by one command, depending on timers. */
 const TOLERANCE = 0.1;

@@ -3,8 +3,8 @@ import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts"
 import type { CreatedKey, LeaseAnswer } from "../../packages/service/protocol/index.ts";
 import { type LockServiceOptions, lockService } from "../../packages/service/server/index.ts";
 import { markdownTable } from "../support/markdown.ts";
-import type { Month } from "./month.ts";
-import { measureMonths } from "./months.ts";
+import { measureMonths } from "./measure-monthly.ts";
+import type { Month } from "./monthly-cost.ts";
 import { upstashPrice } from "./prices.ts";
 
 // `npm run costs` prints the tables for docs/guides/service/costs.md.

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { read } from "./figures.ts";
+import { read } from "./check-docs.ts";
 
 // Timings depend on the machine, so the user docs are checked against the recorded benchmark.
 

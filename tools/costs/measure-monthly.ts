@@ -4,8 +4,8 @@ import { createCron } from "../../packages/sdk/cron/index.ts";
 import { slowDown } from "../../packages/service/dashboard/site/state/poll-interval.ts";
 import { lockService } from "../../packages/service/server/index.ts";
 
-import { type Month, perMonth } from "./month.ts";
-import { measureWatching } from "./watching.ts";
+import { type Month, perMonth } from "./monthly-cost.ts";
+import { measureWatching } from "./watch-cost.ts";
 
 interface Scenario {
   /** The label in docs/guides/service/costs.md. */

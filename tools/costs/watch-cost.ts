@@ -4,7 +4,7 @@ import { MAX_PAUSE_MS } from "../../packages/sdk/client/watch/watcher.ts";
 import { createLocks, restStore, systemClock } from "../../packages/sdk/core/index.ts";
 import { lockService } from "../../packages/service/server/index.ts";
 import { LIFETIME_MS, READ_EVERY_MS } from "../../packages/service/server/locks/watch.ts";
-import { type Month, perMonth } from "./month.ts";
+import { type Month, perMonth } from "./monthly-cost.ts";
 
 // Measures the cost of a browser tab watching a list of locks that never change.
 

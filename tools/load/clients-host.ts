@@ -4,7 +4,7 @@ import { serve } from "../../test/support/remote.ts";
 import { anyOf, type Cycle, type CycleFigures, count, cycleRunner, namesFor } from "./cycles.ts";
 import { type Hold, Holds } from "./exclusion.ts";
 import { codeOfHttp, HTTP_CYCLES } from "./http-cycles.ts";
-import { type OwnMemory, ownMemory } from "./own-memory.ts";
+import { type OwnMemory, ownMemory } from "./process-memory.ts";
 import { codeOfSdk, SDK_CYCLES } from "./sdk-cycles.ts";
 import { type Quantiles, Timings } from "./timings.ts";
 

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type Fault, startGateway } from "../../packages/dev/gateway/index.ts";
 import { serve } from "../../test/support/remote.ts";
 import { anyOf, below } from "./cycles.ts";
-import { ownMemory } from "./own-memory.ts";
+import { ownMemory } from "./process-memory.ts";
 
 // Runs the gateway in a separate process so its memory can be measured in isolation.
 

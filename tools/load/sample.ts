@@ -3,7 +3,7 @@ import { heapUsage } from "../support/inspector.ts";
 import type { ClientsFigures } from "./clients-host.ts";
 import { count } from "./cycles.ts";
 import type { EngineFigures } from "./gateway-host.ts";
-import type { OwnMemory } from "./own-memory.ts";
+import type { OwnMemory } from "./process-memory.ts";
 import type { Processes } from "./processes.ts";
 
 /** A process's memory usage in bytes. Only this tool's processes report `OwnMemory`. */

@@ -2,9 +2,9 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { CONFIGURATIONS, MUTANTS, NODES, PROTOCOL } from "./configurations.ts";
 import { encode } from "./encode.ts";
-import { successors } from "./moves.ts";
 import { search, story } from "./search.ts";
 import { copy, initialState, type State } from "./state.ts";
+import { successors } from "./successors.ts";
 
 // The larger configurations run with `npm run model`.
 const QUICK = CONFIGURATIONS.filter(({ size }) => size === "quick");

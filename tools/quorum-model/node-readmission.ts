@@ -1,5 +1,4 @@
 import { NODES, type Rules } from "./configurations.ts";
-import type { Visit } from "./move.ts";
 import {
   ASKING,
   BARRED,
@@ -18,6 +17,7 @@ import {
   WAITED,
   WRITING,
 } from "./state.ts";
+import type { Visit } from "./transition.ts";
 
 // Models a node from data loss to readmission. `waitOver` contains the only timing assumption.
 

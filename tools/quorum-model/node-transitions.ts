@@ -1,5 +1,4 @@
 import type { Rules } from "./configurations.ts";
-import type { Visit } from "./move.ts";
 import { fencesBeyond, fencesOf, leastProposal, newestProposal } from "./properties.ts";
 import {
   ASKING,
@@ -16,6 +15,7 @@ import {
   WITHDRAWN,
   WRITING,
 } from "./state.ts";
+import type { Visit } from "./transition.ts";
 
 // Node steps: handling requests and expiring votes.
 

@@ -1,6 +1,6 @@
 import type { Rules } from "./configurations.ts";
-import type { Move } from "./move.ts";
 import { HOLDING, isActive, isCounted, type Node, type State, tryOf } from "./state.ts";
+import type { Move } from "./transition.ts";
 
 // The protocol's invariants. Only granting, voting, and choosing a token can violate them.
 

@@ -1,9 +1,9 @@
 import type { Rules } from "./configurations.ts";
 import { encode } from "./encode.ts";
-import type { Move } from "./move.ts";
-import { successors } from "./moves.ts";
 import { type Property, violated } from "./properties.ts";
 import { ENDED, initialState, isCounted, type State, tryOf } from "./state.ts";
+import { successors } from "./successors.ts";
+import type { Move } from "./transition.ts";
 
 export interface Step {
   move: Move;

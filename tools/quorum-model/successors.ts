@@ -1,7 +1,6 @@
-import { admissions } from "./admissions.ts";
 import { NODES, type Rules } from "./configurations.ts";
-import type { Visit } from "./move.ts";
-import { expire, raise, raiseOfEnded, vote, voteOfEnded, withdraw } from "./node-moves.ts";
+import { admissions } from "./node-readmission.ts";
+import { expire, raise, raiseOfEnded, vote, voteOfEnded, withdraw } from "./node-transitions.ts";
 import { beyondAll } from "./properties.ts";
 import {
   ASKING,
@@ -19,6 +18,7 @@ import {
   WITHDRAWN,
   WRITING,
 } from "./state.ts";
+import type { Visit } from "./transition.ts";
 
 // Messages can be delayed, duplicated, or lost, so the state doesn't store them. A message is deliverable once its
 // sender's phase implies it was sent. Whether a response arrives is decided when the node sends it. A stopped, paused,

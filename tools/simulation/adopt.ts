@@ -1,6 +1,6 @@
 import type { LeaseJSON } from "../../packages/sdk/core/index.ts";
 import { type Caller, sleep } from "./caller.ts";
-import { convert, type Holding, release, weightOf } from "./holding.ts";
+import { convert, type Holding, release, weightOf } from "./hold-lease.ts";
 import { unlessFaulty } from "./outcomes.ts";
 
 const MAX_DELIVERY_MS = 1000;

@@ -1,7 +1,7 @@
 import type { Random, SimulatedClient, VirtualTime } from "../../packages/dev/testing/simulation/index.ts";
+import type { Library } from "./lock-implementation.ts";
 import type { ClientRecorder } from "./recorder.ts";
-import type { Habits } from "./scenes.ts";
-import type { Library } from "./subject.ts";
+import type { Habits } from "./scenarios.ts";
 
 /** A client and the library instance its callers share. */
 export interface Process {

@@ -1,11 +1,11 @@
 import type { Violation } from "../../packages/dev/testing/history/index.ts";
 import type { Machine, Simulation, VirtualTime } from "../../packages/dev/testing/simulation/index.ts";
 import type { Caller, Process } from "./caller.ts";
+import type { Subject } from "./lock-implementation.ts";
 import type { PrimitiveName } from "./primitives.ts";
 import type { Recorder } from "./recorder.ts";
-import type { Scene } from "./scenes.ts";
-import type { Subject } from "./subject.ts";
-import { work } from "./worker.ts";
+import type { Scene } from "./scenarios.ts";
+import { work } from "./workload.ts";
 
 export interface Course {
   readonly subject: Subject;

@@ -1,9 +1,9 @@
 import type * as core from "../../packages/sdk/core/index.ts";
 import type * as cron from "../../packages/sdk/cron/index.ts";
+import type { Joining, Subject } from "./lock-implementation.ts";
 import { PRIMITIVES } from "./primitives.ts";
 import { watchServer } from "./server-states.ts";
 import { sharded } from "./shards.ts";
-import type { Joining, Subject } from "./subject.ts";
 import { createUpdates } from "./updates.ts";
 
 /** The code under test: the real source or a mutant. */

@@ -1,7 +1,7 @@
 import * as core from "../../packages/sdk/core/index.ts";
 import * as cron from "../../packages/sdk/cron/index.ts";
+import type { Code } from "./code-under-test.ts";
 import { runCronSeed } from "./cron/run-cron-seed.ts";
-import type { Code } from "./holdfast.ts";
 import { runQuorumSeed } from "./quorum/run-quorum-seed.ts";
 import { type RunOptions, type RunResult, runSeed } from "./run-seed.ts";
 

@@ -1,4 +1,4 @@
-import type { StoredName } from "./stored-name.ts";
+import type { StoredName } from "./stored-lock.ts";
 
 /** The PEXPIRETIME of each of a lock's keys. */
 export interface Lifetimes {

@@ -3,7 +3,7 @@ import type { Random, SimulatedClient, Simulation } from "../../packages/dev/tes
 import type { AdoptOptions, Lease, LeaseJSON } from "../../packages/sdk/core/index.ts";
 import type { Choice, Held, PrimitiveName } from "./primitives.ts";
 import type { ClientRecorder, Recorder } from "./recorder.ts";
-import type { Habits } from "./scenes.ts";
+import type { Habits } from "./scenarios.ts";
 
 /** The lock implementation under test. */
 export interface Subject {

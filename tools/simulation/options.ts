@@ -1,7 +1,7 @@
 import { parseArgs } from "node:util";
 import { FAULT_KINDS, type FaultKind } from "../../packages/dev/testing/simulation/index.ts";
 import { KINDS, type Kind, PRIMITIVE_NAMES } from "./primitives.ts";
-import { SCENE_NAMES, type SceneName } from "./scenes.ts";
+import { SCENE_NAMES, type SceneName } from "./scenarios.ts";
 
 export interface SimulateOptions {
   readonly seeds: number;

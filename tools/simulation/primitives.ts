@@ -8,7 +8,7 @@ import type {
   RequestOptions,
   TryAcquireOptions,
 } from "../../packages/sdk/core/index.ts";
-import type { Habits } from "./scenes.ts";
+import type { Habits } from "./scenarios.ts";
 
 /** A lease, or an object based on one. */
 export type Held = Pick<Lease, "name" | "fence" | "signal" | "remainingMs" | "release"> &

@@ -12,13 +12,13 @@ import {
   startSimulation,
 } from "../../packages/dev/testing/simulation/index.ts";
 import { runClients } from "./clients.ts";
+import { type Code, holdfast } from "./code-under-test.ts";
 import { asHistory } from "./faults-in-history.ts";
-import { type Code, holdfast } from "./holdfast.ts";
+import type { Subject } from "./lock-implementation.ts";
 import { type Kind, PRIMITIVE_NAMES } from "./primitives.ts";
 import { createRecorder } from "./recorder.ts";
-import { drawSceneName, SCENES, type Scene, type SceneName } from "./scenes.ts";
+import { drawSceneName, SCENES, type Scene, type SceneName } from "./scenarios.ts";
 import { shardOf } from "./shards.ts";
-import type { Subject } from "./subject.ts";
 import { isValueKey } from "./updates.ts";
 
 export interface RunOptions {

@@ -1,12 +1,12 @@
 import { FAULT_KINDS } from "../../packages/dev/testing/simulation/index.ts";
+import { CODE, runKind } from "./dispatch-seed.ts";
 import { simulateMutants } from "./mutants/simulate-mutants.ts";
 import { parseOptions, type SimulateOptions, USAGE } from "./options.ts";
 import { runAll } from "./pool.ts";
 import { add, failure, newTotals, summary, timingNote } from "./report.ts";
-import { CODE, runKind } from "./run-kind.ts";
 import type { RunOptions } from "./run-seed.ts";
 import { gravestOf, isOfSafety } from "./safety.ts";
-import { shorten } from "./shorten.ts";
+import { shorten } from "./shrink.ts";
 
 // `npm run simulate` runs the real SDK and scripts on real Valkey, with a simulated clock and network that depend only
 // on a seed.

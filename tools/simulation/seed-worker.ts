@@ -1,7 +1,7 @@
 import { parentPort, workerData } from "node:worker_threads";
+import { CODE, runKind } from "./dispatch-seed.ts";
 import { MUTANTS } from "./mutants/list/index.ts";
 import { loadMutant } from "./mutants/mutant.ts";
-import { CODE, runKind } from "./run-kind.ts";
 import type { RunOptions } from "./run-seed.ts";
 
 const mutant = MUTANTS.find(({ name }) => name === workerData);

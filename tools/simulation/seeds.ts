@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { CODE, runKind } from "./dispatch-seed.ts";
 import type { Kind } from "./primitives.ts";
 import { timingNote } from "./report.ts";
-import { CODE, runKind } from "./run-kind.ts";
 import type { RunResult } from "./run-seed.ts";
 import { isOfSafety } from "./safety.ts";
 

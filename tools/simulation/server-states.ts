@@ -4,9 +4,9 @@ import type {
   SimulatedServer,
   Simulation,
 } from "../../packages/dev/testing/simulation/index.ts";
-import { checkLifetimes } from "./lifetimes.ts";
+import { checkLifetimes } from "./key-ttls.ts";
 import type { Recorder } from "./recorder.ts";
-import { readName, readWaiter, type StoredName } from "./stored-name.ts";
+import { readName, readWaiter, type StoredName } from "./stored-lock.ts";
 
 /** Upstash stops a script that takes too long. */
 const MAX_NAMES_IN_A_SCRIPT = 50;

@@ -2,9 +2,9 @@ import { readFile } from "node:fs/promises";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { checkHistory, linearizable } from "../../packages/dev/testing/history/index.ts";
 import { FAULT_KINDS } from "../../packages/dev/testing/simulation/index.ts";
+import { CODE, runKind } from "./dispatch-seed.ts";
 import { PRIMITIVE_NAMES } from "./primitives.ts";
-import { CODE, runKind } from "./run-kind.ts";
-import { SCENE_NAMES } from "./scenes.ts";
+import { SCENE_NAMES } from "./scenarios.ts";
 import { told } from "./seeds.ts";
 
 describe("a seed", () => {

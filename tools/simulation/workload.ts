@@ -1,11 +1,11 @@
 import type { Invoked, Operation } from "../../packages/dev/testing/history/index.ts";
 import type { AcquireOptions, HoldfastError } from "../../packages/sdk/core/index.ts";
+import { handOver, restart } from "./adopt.ts";
 import { type Caller, sleep } from "./caller.ts";
-import { handOver, restart } from "./hand-over.ts";
-import { type Holding, hold, release } from "./holding.ts";
+import { type Holding, hold, release } from "./hold-lease.ts";
 import { GIVEN_UP, outcomeOf } from "./outcomes.ts";
 import type { Choice, Held, Verb } from "./primitives.ts";
-import { drawOptions } from "./scenes.ts";
+import { drawOptions } from "./scenarios.ts";
 
 type Options = AcquireOptions & { readonly ttlMs: number };
 

@@ -8,7 +8,7 @@ import { parseArgs } from "node:util";
 import { openDatabase } from "../../packages/cli/connect.ts";
 import { environment } from "../../packages/cli/environment.ts";
 import { MAX_COMMANDS, RESERVED_COMMANDS } from "./budget.ts";
-import { cleanUp } from "./clean-up.ts";
+import { cleanUp } from "./cleanup.ts";
 
 // `npm run verify` runs `holdfast doctor` and the store contract tests against the database configured in the
 // environment, then deletes their keys. Exit codes: 0 if both pass, 1 otherwise, 2 for an invalid argument.

@@ -1,6 +1,6 @@
 import { type Bench, begin, newName, type Row } from "../bench.ts";
 import { grid, section } from "../table.ts";
-import { addBill, type Side, startSides } from "./sides.ts";
+import { addBill, type Side, startSides } from "./backends.ts";
 
 const SAMPLES = 10;
 const MINUTE_MS = 60_000;
@@ -37,7 +37,7 @@ export async function objectCounts(bench: Bench): Promise<void> {
 }
 
 /**
- * One table with a row per scenario and store. Billing is left to tools/costs/steady, because this job is too new to
+ * One table with a row per scenario and store. Billing is left to tools/costs/steady-state, because this job is too new to
  * incur Upstash's charges for trimming its history.
  */
 export function objectCountTable(rows: readonly Row[]): string {

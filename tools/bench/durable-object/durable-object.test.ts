@@ -4,7 +4,7 @@ import { redisServerPath } from "../../../packages/dev/testing/node/index.ts";
 import { type Bench, createMeasurements } from "../bench.ts";
 import { type Network, startNetwork } from "../network.ts";
 import { objectCounts, objectCountTable } from "./counts.ts";
-import { objectGrants, objectHandover } from "./times.ts";
+import { objectGrants, objectHandover } from "./handover.ts";
 
 let network: Network;
 beforeAll(async () => {

@@ -1,5 +1,5 @@
 import { type Bench, begin, inTurns, newName, quantile } from "../bench.ts";
-import { addBill, type Side, startSides } from "./sides.ts";
+import { addBill, type Side, startSides } from "./backends.ts";
 
 const HOLD_MS = 20;
 const PINGS = 7;

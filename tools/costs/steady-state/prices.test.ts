@@ -1,11 +1,11 @@
 import { globSync } from "node:fs";
 import { beforeAll, expect, test } from "vitest";
-import { expectFigures, ROOT } from "../figures.ts";
-import { measureEditor } from "./running.ts";
+import { expectFigures, ROOT } from "../check-docs.ts";
+import { measureEditor } from "./long-running.ts";
 import { freeEveryMinutes, measurePrices, type Prices, priceTable, rounded } from "./table.ts";
 
 // After a price change, update the figures in the docs with:
-//   npx vitest run --project tools tools/costs/steady --update
+//   npx vitest run --project tools tools/costs/steady-state --update
 
 let prices: Prices;
 beforeAll(async () => {

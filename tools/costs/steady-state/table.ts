@@ -1,10 +1,10 @@
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/validate.ts";
 import { markdownTable } from "../../support/markdown.ts";
-import { MONTH_MS } from "../month.ts";
+import { MONTH_MS } from "../monthly-cost.ts";
 import { FREE_COMMANDS, upstashPrice } from "../prices.ts";
 import * as calls from "./calls.ts";
+import { measureEditor, measureJob, measureLeader, measureServers, SHORT_WORK_MS } from "./long-running.ts";
 import { difference, scaled, type Usage } from "./meter.ts";
-import { measureEditor, measureJob, measureLeader, measureServers, SHORT_WORK_MS } from "./running.ts";
 
 export type Prices = Awaited<ReturnType<typeof measurePrices>>;
 

@@ -1,9 +1,9 @@
 import { createRandom, type Simulation } from "../../../packages/dev/testing/simulation/index.ts";
 import { hasCode } from "../../../packages/sdk/core/errors.ts";
 import type { CronRunOptions, Missed } from "../../../packages/sdk/cron/index.ts";
-import type { Code } from "../holdfast.ts";
+import type { Code } from "../code-under-test.ts";
 import { taskRequest } from "./requests.ts";
-import type { Scene } from "./scene.ts";
+import type { Scene } from "./scenario.ts";
 
 // The final phase of a cron simulation drops entire deliveries and checks that the job reports them. Random fault
 // injection has stopped by then, because any fault could excuse a missing report.

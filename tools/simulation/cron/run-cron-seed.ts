@@ -8,12 +8,12 @@ import {
 } from "../../../packages/dev/testing/simulation/index.ts";
 import type { Cron, Once } from "../../../packages/sdk/cron/index.ts";
 import { limited } from "../clients.ts";
-import type { Code } from "../holdfast.ts";
+import type { Code } from "../code-under-test.ts";
 import type { RunOptions, RunResult } from "../run-seed.ts";
 import { type Checker, createChecker } from "./checker.ts";
 import { playOutages } from "./outages.ts";
 import { TASK_KEY } from "./requests.ts";
-import { drawScene, type Scene, type SceneKind, SKEW_MS } from "./scene.ts";
+import { drawScene, type Scene, type SceneKind, SKEW_MS } from "./scenario.ts";
 
 /** Faults that break mutual exclusion for any lock in this database. See docs/guarantees.md. */
 const UNSOUND: readonly FaultKind[] = ["lose-data", "failover", "step-server-clock"];

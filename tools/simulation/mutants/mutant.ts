@@ -8,9 +8,9 @@ import type { FaultKind } from "../../../packages/dev/testing/simulation/index.t
 import { bundled } from "../../../scripts/bundle.ts";
 import { generate } from "../../../scripts/lua/generate.ts";
 import { readFile, SDK } from "../../../scripts/lua/sources.ts";
-import type { Code } from "../holdfast.ts";
+import type { Code } from "../code-under-test.ts";
 import type { Kind } from "../primitives.ts";
-import type { SceneName } from "../scenes.ts";
+import type { SceneName } from "../scenarios.ts";
 
 /** A deliberate bug that the simulation must detect. */
 export interface Mistake {

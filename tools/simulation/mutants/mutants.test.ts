@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { startSimulation } from "../../../packages/dev/testing/simulation/index.ts";
 import type { Script } from "../../../packages/sdk/core/index.ts";
 import { FOLDERS, listScripts } from "../../../scripts/lua/sources.ts";
-import { runKind } from "../run-kind.ts";
+import { runKind } from "../dispatch-seed.ts";
 import { MUTANTS } from "./list/index.ts";
 import { ENTRIES, loadMutant, type Mutant } from "./mutant.ts";
 

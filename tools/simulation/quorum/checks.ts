@@ -5,9 +5,9 @@ import {
   type Violation,
 } from "../../../packages/dev/testing/history/index.ts";
 import type { SimulatedServer, Simulation } from "../../../packages/dev/testing/simulation/index.ts";
-import { FELT_MS, NAMESPACE, PROMPT_MS } from "../holdfast.ts";
+import { FELT_MS, NAMESPACE, PROMPT_MS } from "../code-under-test.ts";
 import type { Recorder } from "../recorder.ts";
-import { readName } from "../stored-name.ts";
+import { readName } from "../stored-lock.ts";
 
 /** The `checkHistory` checks that need only client events. A quorum's waiter order is best effort. */
 const CHECKS = [

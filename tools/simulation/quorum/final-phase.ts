@@ -1,8 +1,8 @@
 import type { Violation } from "../../../packages/dev/testing/history/index.ts";
 import type { SimulatedClient, Simulation } from "../../../packages/dev/testing/simulation/index.ts";
 import type { Locks } from "../../../packages/sdk/core/index.ts";
-import { NAMESPACE } from "../holdfast.ts";
-import { mendMs, type QuorumScene } from "./scene.ts";
+import { NAMESPACE } from "../code-under-test.ts";
+import { mendMs, type QuorumScene } from "./scenario.ts";
 
 interface Finale {
   readonly simulation: Simulation;

@@ -1,8 +1,8 @@
 import type { AcquireOptions, Locks, TryAcquireOptions } from "../../../packages/sdk/core/index.ts";
-import { type Code, connect, openLocks } from "../holdfast.ts";
+import { type Code, connect, openLocks } from "../code-under-test.ts";
+import type { Joining, Subject } from "../lock-implementation.ts";
 import { type Choice, PRIMITIVES } from "../primitives.ts";
-import type { Joining, Subject } from "../subject.ts";
-import type { QuorumScene } from "./scene.ts";
+import type { QuorumScene } from "./scenario.ts";
 
 /** Each client has its own SDK instance and store, backed by the same nodes. */
 export interface OverQuorum extends Subject {

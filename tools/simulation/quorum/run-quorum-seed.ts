@@ -9,15 +9,15 @@ import {
 } from "../../../packages/dev/testing/simulation/index.ts";
 import type { Store } from "../../../packages/sdk/core/index.ts";
 import { runClients } from "../clients.ts";
+import { type Code, NAMESPACE } from "../code-under-test.ts";
 import { asHistory } from "../faults-in-history.ts";
-import { type Code, NAMESPACE } from "../holdfast.ts";
 import { createRecorder, type Recorder } from "../recorder.ts";
 import type { RunOptions, RunResult } from "../run-seed.ts";
 import { checkQuorum, watchGrants, watchLeftovers } from "./checks.ts";
-import { finale } from "./finale.ts";
+import { finale } from "./final-phase.ts";
+import { overQuorum } from "./lock-implementation.ts";
 import { createResource } from "./resource.ts";
-import { CALM_MS, drawScene, FAULTS_MS, mendMs } from "./scene.ts";
-import { overQuorum } from "./subject.ts";
+import { CALM_MS, drawScene, FAULTS_MS, mendMs } from "./scenario.ts";
 
 /** Maximum time for all waits to finish after the faults, even behind abandoned holders that keep renewing. */
 const SETTLE_MS = 1_500_000;

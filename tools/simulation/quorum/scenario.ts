@@ -1,5 +1,5 @@
 import type { Random } from "../../../packages/dev/testing/simulation/index.ts";
-import { drawCallers, drawNames, USUAL_HABITS } from "../scenes.ts";
+import { drawCallers, drawNames, USUAL_HABITS } from "../scenarios.ts";
 
 export type QuorumScene = ReturnType<typeof drawScene>;
 

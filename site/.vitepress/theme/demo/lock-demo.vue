@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, onMounted, onUnmounted } from "vue";
-import { createScene, TTL_MS } from "./scene.ts";
+import { createScene, TTL_MS } from "./scenario.ts";
 
 const { view, start, addClient, pauseHolder, killHolder } = createScene();
 const holderState = computed(() => view.holder && (view.stopped[view.holder.name] ?? "working"));

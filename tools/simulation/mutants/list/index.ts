@@ -1,8 +1,8 @@
 import type { Mistake, Mistakes, Mutant } from "../mutant.ts";
 import { CLIENT } from "./client.ts";
 import { FAST_PATH } from "./fast-path.ts";
+import { PROMISES } from "./guarantees.ts";
 import { JOBS } from "./jobs.ts";
-import { PROMISES } from "./promises.ts";
 import { QUORUM } from "./quorum.ts";
 import { SCRIPTS } from "./scripts.ts";
 import { UPDATES } from "./updates.ts";
