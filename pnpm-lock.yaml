@@ -731,7 +731,7 @@ importers:
         specifier: 'catalog:'
         version: 4.6.7
 
-  test/released/libraries:
+  test/releases/interop/libraries:
     dependencies:
       '@bomb.sh/tab':
         specifier: 0.0.22

@@ -5,7 +5,7 @@ packages:
   - scripts
   - site
   - test
-  - test/released/libraries
+  - test/releases/interop/libraries
   - test/runtimes
   - toolchain
   - tools

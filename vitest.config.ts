@@ -26,9 +26,9 @@ const alias = Object.entries(ENTRIES).map(([subpath, source]) => ({
 const shared = {
   globalSetup: ["test/support/prepare-group.ts"],
   setupFiles: [
-    "test/support/refuse-unprepared.ts",
+    "test/support/require-fresh-build.ts",
     "test/support/property-seed.ts",
-    "test/support/each-try.ts",
+    "test/support/attempt-hook.ts",
   ],
   // These timeouts only catch hangs. Tests shouldn't fail for being slow.
   hookTimeout: 120_000,

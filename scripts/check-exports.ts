@@ -9,7 +9,7 @@ import { ENTRIES, fileOf } from "./package/entries.ts";
 // `npm run check:exports -- --update` updates the file.
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
-const REVIEWED = join(ROOT, "test/public-surface/holdfast.txt");
+const REVIEWED = join(ROOT, "test/package/exports.txt");
 
 /** Exports that Node sees at runtime are listed as values; the remaining declared names are types. */
 function currentSurface(): string {

@@ -12,7 +12,7 @@ const given = argv.slice(2).filter((word) => word !== "--");
 const [first = "", ...rest] = given;
 if (first === "versions") {
   run("node", "scripts/system-packages.ts", "redis-server");
-  run("node", "test/versions/run.ts", ...rest);
+  run("node", "test/releases/baseline/run.ts", ...rest);
 } else if (Object.hasOwn(GROUPS, first)) {
   vitest("--project", first, ...rest);
 } else if (/^[^-]/.test(first) || given.some(isPath)) {

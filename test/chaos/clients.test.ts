@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from "vitest";
 import { realRedis } from "../../packages/dev/testing/node/index.ts";
 import { createGuard, type Locks } from "../../packages/sdk/core/index.ts";
 import { startClientProcess } from "./support/client-process.ts";
-import { startScene } from "./support/scene.ts";
+import { startScene } from "./support/fixture.ts";
 
 const PATIENCE = { timeout: 15_000, interval: 20 };
 const WAIT_MS = 60_000;

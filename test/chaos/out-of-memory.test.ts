@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from "vitest";
 import { realRedis } from "../../packages/dev/testing/node/index.ts";
 import type { Lease, Locks } from "../../packages/sdk/core/index.ts";
-import { type Scene, startScene } from "./support/scene.ts";
+import { type Scene, startScene } from "./support/fixture.ts";
 
 const PATIENCE = { timeout: 15_000, interval: 20 };
 const OUT_OF_MEMORY = { code: "refused", message: expect.stringContaining("out of memory") };

@@ -7,8 +7,8 @@ import {
   type NodeVote,
   quorumStore,
 } from "../../packages/sdk/core/index.ts";
+import { type Scene, startScene } from "./support/fixture.ts";
 import { Holds, type Load, startLoad } from "./support/load.ts";
-import { type Scene, startScene } from "./support/scene.ts";
 
 /** Long enough for renewals on a busy machine. New nodes wait this long before voting. */
 const MAX_TTL_MS = 3000;

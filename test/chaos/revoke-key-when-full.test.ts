@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { startScene } from "../service/alerts/scene.ts";
+import { startScene } from "../service/alerts/fixture.ts";
 import { onRealEngine } from "../support/fixture.ts";
 
 // Unlike redis-server, the virtual-time engine accepts transactions when full.

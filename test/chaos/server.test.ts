@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from "vitest";
 import { realRedis } from "../../packages/dev/testing/node/index.ts";
-import { Order } from "../support/order.ts";
+import { Order } from "../support/event-order.ts";
+import { type Scene, startScene } from "./support/fixture.ts";
 import { Holds, startLoad } from "./support/load.ts";
-import { type Scene, startScene } from "./support/scene.ts";
 
 type Strike = (scene: Scene) => unknown;
 

@@ -9,7 +9,7 @@ import { type Database, restDatabase } from "../../packages/cli/doctor/database.
 import type { Check } from "../../packages/cli/doctor/finding.ts";
 import { examine } from "../../packages/cli/doctor/run-checks.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
-import { changingScripts, ERROR_FORMS, withErrorsAs } from "../support/other-lua.ts";
+import { changingScripts, ERROR_FORMS, withErrorsAs } from "../support/script-rewriter.ts";
 
 onRealEngine("doctor on a server whose scripts differ from those of Redis", (f) => {
   /** Runs a check on Redis, rewriting each script to emulate a different server. */

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { type RunningService, startService } from "./service.ts";
-import { ISSUER, signToken, type TokenRights } from "./users.ts";
+import { ISSUER, signToken, type TokenRights } from "./tokens.ts";
 
 // Tests the `holdfast_names` claim. Someone else holds each of these locks.
 

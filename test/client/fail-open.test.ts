@@ -3,7 +3,7 @@ import { createClient } from "../../packages/sdk/client/index.ts";
 import { Problem } from "../../packages/service/server/problem.ts";
 import { ALWAYS, captureWarnings, outcomeOf, QUOTA, STOPPED } from "../core/fail-open/support.ts";
 import { serve } from "../support/serve.ts";
-import { untilWithinOneHour } from "../support/stalls.ts";
+import { untilWithinOneHour } from "../support/stall-tolerance.ts";
 import { KEY, startService } from "./service.ts";
 
 captureWarnings();

@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { createRandom } from "../../packages/dev/testing/random.ts";
-import { STALL_MS } from "../support/stalls.ts";
+import { STALL_MS } from "../support/stall-tolerance.ts";
 import { KEY, type RunningService, startService } from "./service.ts";
 
 // Tests the client under network and service failures.

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { LockStore } from "../../packages/sdk/client/react/lock-store.ts";
 import { type RunningService, startService } from "./service.ts";
-import { ISSUER, signToken } from "./users.ts";
+import { ISSUER, signToken } from "./tokens.ts";
 
-// Tests the state behind `useLock` with slow or duplicate requests. test/browser covers the hook itself.
+// Tests the state behind `useLock` with slow or duplicate requests. test/client/browser covers the hook itself.
 
 const AT_ONCE = { timeout: 10_000, interval: 20 };
 /** These leases aren't renewed, so only the watch can detect their loss. */

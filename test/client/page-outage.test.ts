@@ -3,7 +3,7 @@ import { type WatchedLock, watchLocks } from "../../packages/sdk/client/index.ts
 import { LockStore } from "../../packages/sdk/client/react/lock-store.ts";
 import type { AcquireOptions } from "../../packages/sdk/core/index.ts";
 import { type RunningService, startService } from "./service.ts";
-import { ISSUER, signToken } from "./users.ts";
+import { ISSUER, signToken } from "./tokens.ts";
 
 // Tests what a page shows during and after a service outage.
 

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { isHeldBy, type WatchedLock, watchLocks } from "../../packages/sdk/client/index.ts";
 import { LockStore } from "../../packages/sdk/client/react/lock-store.ts";
 import { type RunningService, startService } from "./service.ts";
-import { ISSUER, signToken } from "./users.ts";
+import { ISSUER, signToken } from "./tokens.ts";
 
 const AT_ONCE = { timeout: 10_000, interval: 20 };
 

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { isHeldBy } from "../../packages/sdk/client/index.ts";
 import type { Lease } from "../../packages/sdk/core/index.ts";
 import { KEY, type RunningService, startService } from "./service.ts";
-import { ISSUER, signToken, type TokenRights } from "./users.ts";
+import { ISSUER, signToken, type TokenRights } from "./tokens.ts";
 
 // Tests user identities and token permissions. Neither needs history, so it's disabled.
 

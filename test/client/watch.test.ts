@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { type Client, type WatchedLock, watchLocks } from "../../packages/sdk/client/index.ts";
 import { type RunningService, startService } from "./service.ts";
-import { ISSUER, signToken, type TokenRights } from "./users.ts";
+import { ISSUER, signToken, type TokenRights } from "./tokens.ts";
 
 /** Shorter than the service's 15 s polling interval. */
 const AT_ONCE = { timeout: 10_000, interval: 20 };

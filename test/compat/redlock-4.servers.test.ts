@@ -5,7 +5,7 @@ import { describe, expect, it, vi } from "vitest";
 import Facade from "../../packages/sdk/compat/redlock-4/index.ts";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { ioredisStore } from "../../packages/sdk/stores/redis/index.ts";
-import { besideRedis, type Side } from "../support/beside-redis.ts";
+import { besideRedis, type Side } from "../support/shared-redis.ts";
 
 interface Options {
   readonly retryCount?: number;

@@ -3,8 +3,8 @@
 import Original from "redlock";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import Facade, { type ExecutionError, type Settings } from "../../packages/sdk/compat/redlock/index.ts";
-import { besideRedis, type Side, startSide } from "../support/beside-redis.ts";
-import { gate } from "../support/order.ts";
+import { gate } from "../support/event-order.ts";
+import { besideRedis, type Side, startSide } from "../support/shared-redis.ts";
 
 const quick = { retryCount: 0 };
 

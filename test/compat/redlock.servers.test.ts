@@ -5,8 +5,8 @@ import { describe, expect, it, vi } from "vitest";
 import Facade, * as facade from "../../packages/sdk/compat/redlock/index.ts";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { ioredisStore } from "../../packages/sdk/stores/redis/index.ts";
-import { besideRedis, type Side } from "../support/beside-redis.ts";
-import { gate } from "../support/order.ts";
+import { gate } from "../support/event-order.ts";
+import { besideRedis, type Side } from "../support/shared-redis.ts";
 
 type Settings = Partial<facade.Settings>;
 

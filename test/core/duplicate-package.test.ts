@@ -2,7 +2,7 @@ import { afterAll, expect, it, vi } from "vitest";
 import { survey } from "../../packages/sdk/core/commands/index.ts";
 import * as core from "../../packages/sdk/core/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { releases } from "../support/releases.ts";
+import { releases } from "../support/mixed-versions.ts";
 
 const [first] = releases;
 

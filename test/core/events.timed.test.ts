@@ -3,7 +3,7 @@ import { emitter } from "../../packages/sdk/core/events.ts";
 import { type LockEvent, restStore } from "../../packages/sdk/core/index.ts";
 import { type Client, onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { about } from "../support/keys.ts";
-import { STALL_MS } from "../support/stalls.ts";
+import { STALL_MS } from "../support/stall-tolerance.ts";
 
 const PATIENCE = { timeout: 10_000, interval: 10 };
 

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
-import { type Client, onEveryEngine } from "../../support/fixture.ts";
+import { type Client, onEveryEngine } from "../support/fixture.ts";
 
 // These tests run only under virtual time, where durations are round-trip counts. `npm run bench` takes the same
 // measurements in real time.

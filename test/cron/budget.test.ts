@@ -1,7 +1,7 @@
 import { expect, inject, it } from "vitest";
+import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { gate } from "../support/order.ts";
-import { STALL_MS } from "../support/stalls.ts";
+import { STALL_MS } from "../support/stall-tolerance.ts";
 import { cronClient, startRun } from "./client.ts";
 
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));

@@ -15,9 +15,9 @@ import {
   createOnce,
   type JobStatus,
 } from "../../packages/sdk/cron/index.ts";
+import { ifTryFails } from "../support/attempts.ts";
+import { gate } from "../support/event-order.ts";
 import { disconnect, type Fixture, TOKEN } from "../support/fixture.ts";
-import { gate } from "../support/order.ts";
-import { ifTryFails } from "../support/tries.ts";
 
 /** Creates a client with its own connection to the gateway, like a separate process. */
 export function cronClient(f: Fixture, options: Partial<Omit<CronOptions, "store">> = {}) {

@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
+import { gate } from "../support/event-order.ts";
 import { movableClock, onEveryEngine } from "../support/fixture.ts";
-import { gate } from "../support/order.ts";
 import { BEGIN, cronClient, FINISH, fails, startRun } from "./client.ts";
 
 const occurrence = "2026-11-21T02:00:00Z";

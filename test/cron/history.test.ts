@@ -2,7 +2,7 @@ import { expect, it, vi } from "vitest";
 import type { JobStatus } from "../../packages/sdk/cron/index.ts";
 import { jobKeys } from "../../packages/sdk/runs/commands/keys.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { distantHour, withinOneHour } from "../support/stalls.ts";
+import { distantHour, withinOneHour } from "../support/stall-tolerance.ts";
 import { allJobs, cronClient, fails, startRun } from "./client.ts";
 
 const DAY_MS = 86_400_000;

@@ -11,7 +11,7 @@ import {
   type OnceOptions,
   storeCommands,
 } from "../../packages/sdk/cron/index.ts";
-import { expectMistake, expectThrownMistake, forbiddenFetch } from "../support/unsent.ts";
+import { expectMistake, expectThrownMistake, forbiddenFetch } from "../support/usage-errors.ts";
 
 // P12: misuse fails with a descriptive error before any request is sent.
 

@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
 import { onEveryEngine } from "../support/fixture.ts";
-import { withinOneHour } from "../support/stalls.ts";
+import { withinOneHour } from "../support/stall-tolerance.ts";
 import { allJobs, cronClient } from "./client.ts";
 
 const HOUR_MS = 3_600_000;

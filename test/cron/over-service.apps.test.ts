@@ -6,7 +6,7 @@ import { createCron, createCronOver, createOnceOver } from "../../packages/sdk/c
 import { onceChannel } from "../../packages/sdk/runs/commands/keys.ts";
 import { KEY, type RunningService, startService } from "../client/service.ts";
 import { slowly } from "../once/clients.ts";
-import { gate } from "../support/order.ts";
+import { gate } from "../support/event-order.ts";
 
 // Runs jobs through the lock service, for handlers without the database token.
 

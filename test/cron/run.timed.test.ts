@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from "vitest";
 import { movableClock, onEveryEngine } from "../support/fixture.ts";
-import { STALL_MS } from "../support/stalls.ts";
+import { STALL_MS } from "../support/stall-tolerance.ts";
 import { cronClient, fails, startRun } from "./client.ts";
 
 const NIGHT = "2026-11-21T02:00:00Z";

@@ -9,7 +9,7 @@ import {
   type RunRecord,
 } from "../../packages/sdk/cron/index.ts";
 import { movableClock, onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { withinOneHour } from "../support/stalls.ts";
+import { withinOneHour } from "../support/stall-tolerance.ts";
 import { cronClient, fails, startRun } from "./client.ts";
 
 const HOUR_MS = 3_600_000;

@@ -5,7 +5,7 @@ import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { sourcesAt } from "./fault-injection/sources.ts";
 import { modulesOf } from "./page-modules.ts";
 
-// The samples in the double-click guide. http/forms/fetch-recipe.test.ts also runs the script in a browser.
+// The samples in the double-click guide. http/adapters/fetch-recipe.test.ts also runs the script in a browser.
 
 const { write } = modulesOf([]);
 const codeOf = (id: string) => sourcesAt(id)[0]?.code ?? "";

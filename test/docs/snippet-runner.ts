@@ -4,7 +4,7 @@ import { promisify } from "node:util";
 import { afterAll, beforeAll } from "vitest";
 import { startLocalServer } from "../../packages/dev/gateway/engine/local-server.ts";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
-import { userEnvironment } from "../support/installed.ts";
+import { userEnvironment } from "../support/install-package.ts";
 import { startWorker } from "../support/worker.ts";
 import type { Block } from "./markdown.ts";
 

@@ -4,9 +4,9 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { installedPath, installPackage } from "../support/installed.ts";
+import { installedPath, installPackage } from "../support/install-package.ts";
 import { type Block, blocksOf, examplesOf, librariesOf } from "./markdown.ts";
-import { fileOf, useReader } from "./reader.ts";
+import { fileOf, useReader } from "./snippet-runner.ts";
 import { CLOUDFLARE_PLUGIN, RUNNERS } from "./test-runners.ts";
 
 // Compiles each page's code and linked examples, and runs its snippets. Each page gets a fresh folder with the packed

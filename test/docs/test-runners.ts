@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
-import { installedPath } from "../support/installed.ts";
+import { installedPath } from "../support/install-package.ts";
 
 /**
  * Prepares the app in `folder` and returns the Node arguments that run its tests. `variables` points to a database the

@@ -4,7 +4,7 @@ import { mkdir, mkdtemp, realpath, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, vi } from "vitest";
-import { installedPath, installPackage, userEnvironment } from "../support/installed.ts";
+import { installedPath, installPackage, userEnvironment } from "../support/install-package.ts";
 
 export const PATIENCE = { timeout: 50_000 };
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../support/fixture.ts";
-import { expectMistake } from "../support/unsent.ts";
+import { expectMistake } from "../support/usage-errors.ts";
 
 onEveryEngine("P12 leases", (f) => {
   it("release() twice, also at the same time, returns the same and sends one request", async () => {

@@ -12,7 +12,7 @@ import {
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { ioredisStore, nodeRedisStore } from "../../packages/sdk/stores/redis/index.ts";
 import { upstashStore } from "../../packages/sdk/stores/upstash/index.ts";
-import { expectMistake, expectThrownMistake, forbiddenFetch } from "../support/unsent.ts";
+import { expectMistake, expectThrownMistake, forbiddenFetch } from "../support/usage-errors.ts";
 
 const network = forbiddenFetch();
 const rest = { url: "https://example.upstash.io", token: "token", fetch: network.fetch };

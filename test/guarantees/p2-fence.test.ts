@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Locks } from "../../packages/sdk/core/index.ts";
 import { type Fixture, onEveryEngine } from "../support/fixture.ts";
-import { recordEndsAt, recordKey } from "../support/server-view.ts";
+import { recordEndsAt, recordKey } from "../support/server-state.ts";
 
 const HOUR_MS = 3_600_000;
 

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { RecordedRequest } from "../../packages/dev/testing/index.ts";
 import { heldName, readState } from "../core/waiting/queue.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { recordEndsAt } from "../support/server-view.ts";
+import { recordEndsAt } from "../support/server-state.ts";
 
 const FREE = { held: false };
 

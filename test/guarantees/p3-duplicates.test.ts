@@ -3,7 +3,7 @@ import type { RecordedRequest } from "../../packages/dev/testing/index.ts";
 import type { Lease } from "../../packages/sdk/core/index.ts";
 import { eventually, lastRequest, readState } from "../core/waiting/queue.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { recordEndsAt } from "../support/server-view.ts";
+import { recordEndsAt } from "../support/server-state.ts";
 
 const FREE = { held: false };
 

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import { HoldfastError, LockLostError } from "../../packages/sdk/core/index.ts";
 import { eventually, readState, scriptRequests } from "../core/waiting/queue.ts";
+import { Order } from "../support/event-order.ts";
 import { type Client, onEveryEngine } from "../support/fixture.ts";
 import { about } from "../support/keys.ts";
-import { Order } from "../support/order.ts";
-import { STALL_MS } from "../support/stalls.ts";
+import { STALL_MS } from "../support/stall-tolerance.ts";
 
 /** Long enough that a lock can't expire during a test, so a free lock was released. */
 const TTL_MS = 60_000;

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { manualClock } from "../../packages/dev/testing/index.ts";
 import { type Lease, LockLostError } from "../../packages/sdk/core/index.ts";
+import { Order } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { Order } from "../support/order.ts";
-import { recordKey } from "../support/server-view.ts";
+import { recordKey } from "../support/server-state.ts";
 
 const ALWAYS = Number.POSITIVE_INFINITY;
 

@@ -3,7 +3,7 @@ import type { Lease, LockEvent, LockLostError } from "../../packages/sdk/core/in
 import { countingClock } from "../../packages/sdk/core/test-clock.ts";
 import { eventually, PATIENCE } from "../core/waiting/queue.ts";
 import { type Client, onEveryEngine } from "../support/fixture.ts";
-import { STALL_MS } from "../support/stalls.ts";
+import { STALL_MS } from "../support/stall-tolerance.ts";
 
 const TTL_MS = 600 + STALL_MS;
 

@@ -4,7 +4,7 @@ import { HoldfastError } from "../../packages/sdk/core/index.ts";
 import { countingClock } from "../../packages/sdk/core/test-clock.ts";
 import { eventually, PATIENCE, untilWaiting } from "../core/waiting/queue.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { STALL_MS } from "../support/stalls.ts";
+import { STALL_MS } from "../support/stall-tolerance.ts";
 
 const TTL_MS = 3000;
 /** How long a lock's record outlives its lease, so retries get the original response. */

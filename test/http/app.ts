@@ -8,8 +8,8 @@ import {
   type IdempotentRun,
   idempotency,
 } from "../../packages/sdk/http/hono/index.ts";
+import { gate } from "../support/event-order.ts";
 import { type Fixture, TOKEN } from "../support/fixture.ts";
-import { gate } from "../support/order.ts";
 import { type Serving, serve } from "../support/serve.ts";
 
 type Work = (c: Context, run: IdempotentRun | undefined) => Response | Promise<Response>;

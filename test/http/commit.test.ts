@@ -3,12 +3,12 @@ import { expect, it, vi } from "vitest";
 import { sleep, systemClock } from "../../packages/sdk/core/clock.ts";
 import { idempotency } from "../../packages/sdk/http/hono/index.ts";
 import { type IdempotentOptions, idempotent, idempotentRun } from "../../packages/sdk/http/index.ts";
+import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { gate } from "../support/order.ts";
-import { current, storeOf } from "../support/releases.ts";
+import { current, storeOf } from "../support/mixed-versions.ts";
 import { byAnn } from "./app.ts";
 
-// Tests `commit()` and nested wrappers with fetch handlers. See forms/commit.test.ts for other frameworks.
+// Tests `commit()` and nested wrappers with fetch handlers. See adapters/commit.test.ts for other frameworks.
 
 type Route = (request: Request) => Promise<Response>;
 type Options = IdempotentOptions<[Request]>;

@@ -1,9 +1,9 @@
 import { expect, it, vi } from "vitest";
 import { type IdempotentOptions, idempotent } from "../../packages/sdk/http/index.ts";
 import { createOnce, type Once } from "../../packages/sdk/once/index.ts";
+import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { gate } from "../support/order.ts";
-import { current, storeOf } from "../support/releases.ts";
+import { current, storeOf } from "../support/mixed-versions.ts";
 import { byAnn, told } from "./app.ts";
 
 onEveryEngine("a key whose response has asked for a correction", (fixture) => {

@@ -5,11 +5,11 @@ import { faultyFetch } from "../../packages/dev/testing/index.ts";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency } from "../../packages/sdk/http/hono/index.ts";
 import { type IdempotentOptions, idempotent, idempotentRun } from "../../packages/sdk/http/index.ts";
+import { gate } from "../support/event-order.ts";
 import { disconnect, onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { gate } from "../support/order.ts";
 import { byAnn, told } from "./app.ts";
 
-// Tests behavior specific to the fetch handler wrapper. See forms/ for cases common to all wrappers.
+// Tests behavior specific to the fetch handler wrapper. See adapters/ for cases common to all wrappers.
 
 const PATIENCE = { timeout: 15_000, interval: 100 };
 

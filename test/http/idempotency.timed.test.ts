@@ -7,8 +7,8 @@ import { idempotent } from "../../packages/sdk/http/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { fails } from "../cron/client.ts";
+import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { gate } from "../support/order.ts";
 import { type AppOptions, appOver, busyApp, type Sent, told } from "./app.ts";
 
 onEveryEngine("a request with an Idempotency-Key", (fixture) => {

@@ -3,8 +3,8 @@ import { streamText } from "hono/streaming";
 import { expect, it, vi } from "vitest";
 import { createLocks, type Lease, LockLostError, restStore } from "../../packages/sdk/core/index.ts";
 import { type LockRouteOptions, lockRoute, type RouteLocks } from "../../packages/sdk/http/hono/index.ts";
+import { gate } from "../support/event-order.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
-import { gate } from "../support/order.ts";
 import { serveApp, told } from "./app.ts";
 
 onRealEngine("a route under a lock", (fixture) => {

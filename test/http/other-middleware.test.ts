@@ -10,8 +10,8 @@ import { validator } from "hono/validator";
 import { describe, expect, it, vi } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
+import { gate } from "../support/event-order.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { gate } from "../support/order.ts";
 import { type AppOptions, appOver, byAnn, told } from "./app.ts";
 
 type Around = NonNullable<AppOptions["around"]>;

@@ -6,8 +6,8 @@ import { stream, streamText } from "hono/streaming";
 import { describe, expect, it, vi } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
+import { gate } from "../support/event-order.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { gate } from "../support/order.ts";
 import { byAnn } from "./app.ts";
 
 // Tests handlers that finish after the client has received a 504.

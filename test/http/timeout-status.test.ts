@@ -3,8 +3,8 @@ import { HTTPException } from "hono/http-exception";
 import { describe, expect, it, vi } from "vitest";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
+import { gate } from "../support/event-order.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { gate } from "../support/order.ts";
 import { byAnn } from "./app.ts";
 
 // `c.status()` persists for the whole request, so a timeout's status can leak into the handler's response.

@@ -20,8 +20,8 @@ const TESTS = [
   "test/once/once.test.ts",
   "test/core/fenced-writes/guard.timed.test.ts",
   "test/core/latch/opening.test.ts",
-  "test/core/sharing/kinds.test.ts",
-  "test/core/sharing/semaphore.test.ts",
+  "test/core/kinds/kind-mismatch.test.ts",
+  "test/core/kinds/semaphore.test.ts",
   "test/stores/store-contract.timed.test.ts",
   "test/core/waiting/order.test.ts",
 ];

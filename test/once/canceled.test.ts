@@ -1,8 +1,8 @@
 import { expect, it, vi } from "vitest";
 import type { OnceRun } from "../../packages/sdk/cron/index.ts";
 import { cronClient } from "../cron/client.ts";
+import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { gate } from "../support/order.ts";
 
 onEveryEngine("once, if the call that runs is cancelled", (f) => {
   it.each([

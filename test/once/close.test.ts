@@ -11,8 +11,8 @@ import { type Attempt, type Cron, createCron } from "../../packages/sdk/cron/ind
 import { idempotent } from "../../packages/sdk/http/index.ts";
 import { type Closable, createOnce, type Once } from "../../packages/sdk/once/index.ts";
 import { restOptions } from "../core/waiting/queue.ts";
+import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { gate } from "../support/order.ts";
 
 type Options = Parameters<typeof createOnce>[0];
 type Work = (run: Attempt) => unknown;

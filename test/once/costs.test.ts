@@ -3,8 +3,8 @@ import { restStore } from "../../packages/sdk/core/index.ts";
 import { createOnce } from "../../packages/sdk/cron/index.ts";
 import { onceChannel } from "../../packages/sdk/runs/commands/keys.ts";
 import { cronClient } from "../cron/client.ts";
+import { gate } from "../support/event-order.ts";
 import { type Fixture, onEveryEngine, onRealEngine, TOKEN } from "../support/fixture.ts";
-import { gate } from "../support/order.ts";
 
 const ROUND_TRIP_MS = 100;
 

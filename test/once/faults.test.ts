@@ -2,8 +2,8 @@ import { expect, inject, it, vi } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { createOnce, type OnceRun } from "../../packages/sdk/cron/index.ts";
 import { cronClient } from "../cron/client.ts";
+import { gate } from "../support/event-order.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { gate } from "../support/order.ts";
 
 const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 

@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from "vitest";
 import type { OnceOptions, OnceRun } from "../../packages/sdk/cron/index.ts";
 import { cronClient, fails } from "../cron/client.ts";
+import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { gate } from "../support/order.ts";
 
 onEveryEngine("once", (f) => {
   it("runs the first call, and returns its result to concurrent and later ones", async () => {

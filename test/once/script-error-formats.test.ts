@@ -3,7 +3,7 @@ import { restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { changingScripts, ERROR_FORMS, withErrorsAs } from "../support/other-lua.ts";
+import { changingScripts, ERROR_FORMS, withErrorsAs } from "../support/script-rewriter.ts";
 
 onEveryEngine("a server whose scripts get errors in another form", (f) => {
   describe.each(ERROR_FORMS)("as %s", (form) => {

@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from "vitest";
 import type { OnceOptions } from "../../packages/sdk/once/index.ts";
 import { cronClient } from "../cron/client.ts";
+import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { gate } from "../support/order.ts";
 import { inBothWays, slowly } from "./clients.ts";
 
 inBothWays("what once shares with the calls that wait", (connect, f) => {

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { Caller } from "../docs/fault-injection/callers.ts";
-import { type Pasted, paste } from "../docs/fault-injection/paste.ts";
+import { type Pasted, paste } from "../docs/fault-injection/load-recipe.ts";
 import { surroundings } from "../docs/fault-injection/platforms.ts";
 import { Shutdown } from "../docs/fault-injection/shutdown.ts";
 import { type Row, TABLE } from "../docs/fault-injection/table.ts";

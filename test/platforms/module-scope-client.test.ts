@@ -5,8 +5,8 @@ import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts"
 import { createLocks, foundQuorum, restStore } from "../../packages/sdk/core/index.ts";
 import { KEY, type RunningService, startService } from "../client/service.ts";
 import { bundleApp } from "../support/bundle.ts";
+import { clearBeforeSecondTry } from "../support/clear-before-retry.ts";
 import { TOKEN } from "../support/fixture.ts";
-import { clearBeforeSecondTry } from "../support/second-try.ts";
 import { deployedCompatibility } from "../support/worker.ts";
 import { type RunningWorker, startWorkerd } from "../support/workerd.ts";
 
@@ -24,7 +24,7 @@ describe("a Worker that keeps its locks between requests", () => {
     [gateway] = nodes as [Gateway];
     await foundQuorum(nodes.map(({ url }) => restStore({ url, token: TOKEN })));
     service = await startService();
-    const code = await bundleApp(fileURLToPath(new URL("kept-locks-worker.ts", import.meta.url)));
+    const code = await bundleApp(fileURLToPath(new URL("module-scope-client-worker.ts", import.meta.url)));
     worker = await startWorkerd({
       name: "kept",
       modules: new Map([["index.js", code]]),

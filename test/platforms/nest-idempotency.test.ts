@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, expect, it, vi } from "vitest";
 import { startGateway } from "../../packages/dev/gateway/index.ts";
-import { gate } from "../support/order.ts";
+import { gate } from "../support/event-order.ts";
 import { example } from "./site.ts";
 
 // Runs the NestJS page's recipe in a real Nest app.

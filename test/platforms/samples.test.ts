@@ -5,10 +5,10 @@ import { createCron } from "../../packages/sdk/cron/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { Caller } from "../docs/fault-injection/callers.ts";
-import { type Pasted, paste } from "../docs/fault-injection/paste.ts";
+import { type Pasted, paste } from "../docs/fault-injection/load-recipe.ts";
 import { surroundings } from "../docs/fault-injection/platforms.ts";
 import { Shutdown } from "../docs/fault-injection/shutdown.ts";
-import { gate } from "../support/order.ts";
+import { gate } from "../support/event-order.ts";
 import { example } from "./site.ts";
 
 // Failure paths that are specific to one sample. test/docs/fault-injection has the ones that all samples share.

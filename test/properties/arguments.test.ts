@@ -2,10 +2,10 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { manualClock } from "../../packages/dev/testing/index.ts";
 import { createLocks } from "../../packages/sdk/core/index.ts";
+import { anything, names } from "./arbitraries.ts";
 import { leaseJson } from "./calls.ts";
 import { type Limit, whole } from "./limits.ts";
-import { anything, names } from "./values.ts";
-import { callResult, type RefusingClient, refusing } from "./verbs.ts";
+import { callResult, type RefusingClient, refusing } from "./methods.ts";
 
 const bad = (value: unknown) => value as never;
 const PLAIN = /^[A-Za-z0-9_.:-]{8,128}$/;

@@ -11,9 +11,9 @@ import {
 } from "../../packages/sdk/core/index.ts";
 import { createMutexes } from "../../packages/sdk/core/mutex/index.ts";
 import { parseRetryPolicy } from "../../packages/sdk/core/store/index.ts";
+import { anything, namespaces, SECRET } from "./arbitraries.ts";
 import * as limits from "./limits.ts";
-import { anything, namespaces, SECRET } from "./values.ts";
-import { holds } from "./verbs.ts";
+import { holds } from "./methods.ts";
 
 /** Returns whether a constructor accepts its options. Throws on any error other than invalid-argument. */
 function accepts(make: () => unknown): boolean {

@@ -2,9 +2,9 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { HoldfastError, restStore } from "../../packages/sdk/core/index.ts";
 import { readEventStream } from "../../packages/sdk/core/store/rest-protocol.ts";
+import { SECRET } from "./arbitraries.ts";
 import { cut, cuts, type Ending, expectStable, settled, streamOf } from "./check-results.ts";
 import { watchedClock } from "./clocks.ts";
-import { SECRET } from "./values.ts";
 
 describe("event streams", () => {
   const CHANNEL = "holdfast:wake:abc";

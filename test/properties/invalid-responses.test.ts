@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { RestStoreOptions } from "../../packages/sdk/core/index.ts";
+import { anything, SECRET } from "./arbitraries.ts";
 import { calls, clientOf, TOKEN } from "./calls.ts";
 import { expectStable, settled, streamOf } from "./check-results.ts";
 import { watchedClock } from "./clocks.ts";
-import { anything, SECRET } from "./values.ts";
 
 const PAGE = `<!doctype html><html><body><h1>502 Bad Gateway</h1>${SECRET}</body></html>`;
 /** A valid grant, which must not be accepted unless the status is 200. */

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { anything, around, SECRET } from "./values.ts";
+import { anything, around, SECRET } from "./arbitraries.ts";
 
 /** An independent implementation of the documented option limits. The SDK must accept and reject the same values. */
 export interface Limit {

@@ -4,10 +4,10 @@ import { expect } from "vitest";
 import { type FaultyFetch, faultyFetch, manualClock } from "../../packages/dev/testing/index.ts";
 import { survey } from "../../packages/sdk/core/commands/index.ts";
 import { HoldfastError, type Locks } from "../../packages/sdk/core/index.ts";
+import { SECRET } from "./arbitraries.ts";
 import { type Client, clientOf } from "./calls.ts";
 import { errorText, soon } from "./check-results.ts";
 import * as limits from "./limits.ts";
-import { SECRET } from "./values.ts";
 
 export type Options = Readonly<Record<string, unknown>>;
 

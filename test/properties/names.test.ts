@@ -3,8 +3,8 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createGuard, createLocks, HoldfastError, type Store } from "../../packages/sdk/core/index.ts";
 import { buildKeys, parseName } from "../../packages/sdk/core/names.ts";
+import { anything, names, namespaces, strings } from "./arbitraries.ts";
 import { named } from "./calls.ts";
-import { anything, names, namespaces, strings } from "./values.ts";
 
 /** The keys and arguments of the scripts that a client sent. */
 interface Sent {

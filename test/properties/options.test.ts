@@ -11,7 +11,7 @@ import {
   refusing,
   type Verb,
   verbs,
-} from "./verbs.ts";
+} from "./methods.ts";
 
 function fitsAsDefaults(defaults: unknown): boolean {
   return (

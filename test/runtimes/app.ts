@@ -11,7 +11,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type OutputOptions, type RolldownOptions, rolldown } from "rolldown";
-import { installPackage } from "../support/installed.ts";
+import { installPackage } from "../support/install-package.ts";
 
 /** An app with the packages installed as published, plus its bundles. */
 export interface App extends Disposable {

@@ -6,8 +6,8 @@ import * as zlib from "node:zlib";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
+import { gate } from "../support/event-order.ts";
 import { TOKEN } from "../support/fixture.ts";
-import { gate } from "../support/order.ts";
 import { serve } from "../support/serve.ts";
 import { SERVERS } from "./servers.ts";
 

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
+import { gate } from "../support/event-order.ts";
 import { TOKEN } from "../support/fixture.ts";
-import { gate } from "../support/order.ts";
 import { serve } from "../support/serve.ts";
 import { SERVERS } from "./servers.ts";
 
@@ -15,7 +15,7 @@ describe.each(Object.entries(SERVERS))("a handler that ends after the 504, on %s
   beforeAll(async () => {
     gateway = await startGateway({ port: 0, tokens: TOKEN });
     stack.defer(() => gateway.close());
-    url = await start(stack, new URL("../http/late-app.ts", import.meta.url));
+    url = await start(stack, new URL("../http/timeout-app.ts", import.meta.url));
   });
   afterAll(() => stack.disposeAsync());
 

@@ -17,7 +17,7 @@ import {
   servePage,
   withoutTcp,
   workerd,
-} from "./columns.ts";
+} from "./matrix.ts";
 import { scenarios } from "./scenarios/index.ts";
 import type { Report, Setting } from "./scenarios/scenario.ts";
 import { tcpScenarios } from "./scenarios/tcp.ts";

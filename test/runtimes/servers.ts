@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 import { bundleApp } from "../support/bundle.ts";
 import { deployedCompatibility } from "../support/worker.ts";
 import { startWorkerd } from "../support/workerd.ts";
-import { bunFile, denoFile } from "./columns.ts";
+import { bunFile, denoFile } from "./matrix.ts";
 
 /** Serves the Hono app that's the default export of `app`, and returns the server's URL. */
 type StartServer = (stack: AsyncDisposableStack, app: URL) => Promise<string>;

@@ -7,7 +7,7 @@ import { createClient } from "../../packages/sdk/client/index.ts";
 import { createCronOver, createOnceOver } from "../../packages/sdk/cron/index.ts";
 import { lockService } from "../../packages/service/server/index.ts";
 import { complete, OPERATOR } from "../../packages/service/server/test-service.ts";
-import { clearBeforeSecondTry } from "../support/second-try.ts";
+import { clearBeforeSecondTry } from "../support/clear-before-retry.ts";
 
 // Tests a token with exactly the permissions in docs/guides/service/README.md. On the real engine, the gateway uses a
 // matching ACL user.

@@ -5,7 +5,7 @@ import { generateSync } from "json-schema-faker";
 import { beforeAll, expect, test } from "vitest";
 import { lockService } from "../../packages/service/server/index.ts";
 import { OPERATOR, send, testService } from "../../packages/service/server/test-service.ts";
-import { clearBeforeSecondTry } from "../support/second-try.ts";
+import { clearBeforeSecondTry } from "../support/clear-before-retry.ts";
 
 // Sends random requests to every API route. Each response must match the OpenAPI spec.
 

@@ -1,4 +1,4 @@
 import { aroundEach } from "vitest";
-import { runTry } from "./tries.ts";
+import { runTry } from "./attempts.ts";
 
 aroundEach((runTest, { task }) => runTry(task.name, runTest, () => task.result?.state === "fail"));

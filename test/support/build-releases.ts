@@ -19,7 +19,7 @@ import { entriesIn, workspaceExports } from "../../scripts/package/entries.ts";
 // Rebuilds released versions from Git on demand, to test that their apps and data keep working.
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
-export const RELEASED_LIBRARIES = join(ROOT, "test/released/libraries/node_modules");
+export const RELEASED_LIBRARIES = join(ROOT, "test/releases/interop/libraries/node_modules");
 /** Located under the releases' dependencies so imports resolve to them. */
 const CACHE = join(RELEASED_LIBRARIES, ".released");
 const SOURCES = join(ROOT, "node_modules/.released");

@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import { createRandom } from "../../packages/dev/testing/random.ts";
 import type { Lease, Locks } from "../../packages/sdk/core/index.ts";
-import { isRefusal, type Version } from "./releases.ts";
+import { isRefusal, type Version } from "./mixed-versions.ts";
 
 /** Enough capacity for all clients as readers, or one writer. */
 export const CAPACITY = 6;

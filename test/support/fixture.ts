@@ -11,8 +11,8 @@ import {
   restStore,
   systemClock,
 } from "../../packages/sdk/core/index.ts";
-import { ifTryFails } from "./tries.ts";
-import { type LockGateway, startVirtualGateway } from "./virtual/gateway.ts";
+import { ifTryFails } from "./attempts.ts";
+import { type LockGateway, startVirtualGateway } from "./virtual-time/gateway.ts";
 
 declare module "vitest" {
   interface ProvidedContext {

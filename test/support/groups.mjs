@@ -26,7 +26,6 @@ export const GROUPS = {
       "packages/dev",
       "packages/sdk",
       "packages/service",
-      "test",
       "test/compat",
       "test/core",
       "test/cron",
@@ -47,7 +46,7 @@ export const GROUPS = {
    * virtual time, except for the `*-process.test.ts` files, which belong here whatever their folder.
    */
   timed: {
-    folders: ["test/core/waiting", "test/promises"],
+    folders: ["test/core/waiting", "test/guarantees"],
     maxWorkers: 4,
   },
   /**
@@ -76,9 +75,9 @@ export const GROUPS = {
   simulation: {
     folders: [
       "packages/dev/testing/simulation",
-      "test/released",
+      "test/releases/interop",
       "test/service/alerts",
-      "test/stopped-scripts",
+      "test/lua/interrupted",
       "tools/quorum-model",
       "tools/simulation",
     ],
@@ -87,11 +86,10 @@ export const GROUPS = {
   /** The service, dashboard, CLI, and example apps, each in its target runtime. */
   apps: {
     folders: [
-      "test/browser",
       "test/cli",
       "test/client",
-      "test/http/forms",
-      "test/http/unwrapped",
+      "test/http/adapters",
+      "test/http/differential",
       "test/platforms",
       "test/service",
     ],
@@ -101,16 +99,24 @@ export const GROUPS = {
   },
   /** Developer tooling: built packages, `npm start`, documentation snippets, and measurement tools. */
   tools: {
-    folders: ["test/e2e", "test/public-surface", "tools/bench", "tools/costs", "tools/load", "tools/verify"],
+    folders: [
+      "test/package",
+      "test/service/deploy",
+      "test/tooling",
+      "tools/bench",
+      "tools/costs",
+      "tools/load",
+      "tools/verify",
+    ],
     programs: ["redis-server", "chromium"],
     builds: [WORKER],
   },
   /** Builds the documentation site and tests it in Chromium. */
-  site: { folders: ["test/site"], programs: ["chromium"] },
+  site: { folders: ["test/docs/site"], programs: ["chromium"] },
   /** Compares the packed package with each release: names, types, flags, routes, and documentation examples. */
-  compatibility: { folders: ["test/compatibility"], builds: [WORKER] },
+  compatibility: { folders: ["test/releases/api"], builds: [WORKER] },
   /** The built package in every runtime. */
   runtimes: { folders: ["test/runtimes"], programs: ["redis-server", "chromium"], builds: [WORKER] },
   /** The package as users install it, from the registry and in typical projects. */
-  install: { folders: ["test/install"], builds: ["//#bundle"] },
+  install: { folders: ["test/package/install"], builds: ["//#bundle"] },
 };

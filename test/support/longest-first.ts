@@ -2,11 +2,11 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 /** Files that take a large share of their group's running time. */
 const LONG = [
-  "test/browser/keeping.test.ts",
+  "test/client/browser/page-renewal.test.ts",
   "test/core/waiting/dead-with-holder.test.ts",
   "test/docs/snippets.tools.test.ts",
-  "test/install/installs.test.ts",
-  "test/install/workspace.test.ts",
+  "test/package/install/install-methods.test.ts",
+  "test/package/install/workspace.test.ts",
   "test/service/dashboard/dashboard.test.ts",
   "test/stores/memory/differential/long.simulation.test.ts",
   "tools/simulation/mutants/mutants.test.ts",

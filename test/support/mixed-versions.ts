@@ -8,8 +8,8 @@ import * as core from "../../packages/sdk/core/index.ts";
 import * as cron from "../../packages/sdk/cron/index.ts";
 import * as middleware from "../../packages/sdk/http/hono/index.ts";
 import * as hono from "../../packages/service/server/index.ts";
+import { RELEASES, releaseFolder } from "./build-releases.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "./fixture.ts";
-import { RELEASES, releaseFolder } from "./released.ts";
 
 /** One version's packages, as an app imports them. */
 export interface Version {

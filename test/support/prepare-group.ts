@@ -24,7 +24,7 @@ export default function prepareGroup(project: TestProject): void {
       prepare(project);
       project.provide("whyUnprepared", undefined);
     } catch (error) {
-      // Throwing here would stop watch mode, so `refuse-unprepared.ts` throws in each test file instead.
+      // Throwing here would stop watch mode, so `require-fresh-build.ts` throws in each test file instead.
       project.provide("whyUnprepared", String(error));
     }
   });

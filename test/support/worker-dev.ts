@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { expect, vi } from "vitest";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
-import { userEnvironment } from "./installed.ts";
+import { userEnvironment } from "./install-package.ts";
 import { isListening } from "./processes.ts";
 
 interface DevOptions {

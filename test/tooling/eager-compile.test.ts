@@ -1,6 +1,6 @@
 import { rolldown } from "rolldown";
 import { expect, it } from "vitest";
-import { compiledAtLoad } from "../scripts/package/eager-compile.ts";
+import { compiledAtLoad } from "../../scripts/package/eager-compile.ts";
 
 /** Covers every function form and what a rewrite could break: hoisting, `this`, `super`, and names. */
 const SOURCE = `

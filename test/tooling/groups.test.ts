@@ -2,7 +2,7 @@ import { globSync } from "node:fs";
 import { relative } from "node:path";
 import { expect, it } from "vitest";
 import { createVitest } from "vitest/node";
-import { GROUPS } from "./support/groups.mjs";
+import { GROUPS } from "../support/groups.mjs";
 
 const toPosix = (path: string) => path.replaceAll("\\", "/");
 const files = globSync("**/*.test.*", { exclude: ["**/node_modules", "**/dist"] }).map(toPosix);
@@ -22,7 +22,7 @@ it("Vitest runs every test file in the group that its suffix or folder selects",
   const found = await vitest.globTestSpecifications().finally(() => vitest.close());
   const actual = found.map(({ moduleId, project }) => `${toPosix(relative(".", moduleId))}: ${project.name}`);
   const expected = files.flatMap((file) => expectedGroups(file).map((group) => `${file}: ${group}`));
-  expect(files).toContain("test/groups.test.ts");
+  expect(files).toContain("test/tooling/groups.test.ts");
   expect(actual.sort()).toEqual(expected.sort());
 });
 

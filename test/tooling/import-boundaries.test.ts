@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { findViolations } from "../scripts/boundaries/violations.ts";
+import { findViolations } from "../../scripts/boundaries/violations.ts";
 
 const ONCE = "sdk/once/call.ts";
 

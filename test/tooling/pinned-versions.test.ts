@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 // Checks versions that `pnpm update -r --latest` silently bumps or skips.
 
 const manifestIn = (folder: string) =>
-  JSON.parse(readFileSync(new URL(`../${folder}/package.json`, import.meta.url), "utf8"));
+  JSON.parse(readFileSync(new URL(`../../${folder}/package.json`, import.meta.url), "utf8"));
 
 test.each([
   ["test", "ioredis", "the store supports it, and ioredis-6 is there for the newer one"],

@@ -3,8 +3,8 @@ import { type FaultyFetch, faultyFetch } from "../../packages/dev/testing/index.
 import { type RetryPolicy, restStore } from "../../packages/sdk/core/index.ts";
 import { createLockManager, type Lock as FencedLock } from "../../packages/sdk/web-locks/index.ts";
 import { PATIENCE } from "../core/waiting/queue.ts";
+import { type Gate, gate } from "../support/event-order.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { type Gate, gate } from "../support/order.ts";
 import { ask, hold, isFree, look } from "./requests.ts";
 
 // A manager's calls must take effect in order, even though concurrent requests can be reordered. These tests delay one

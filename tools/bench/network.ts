@@ -1,5 +1,5 @@
 import { type RedisServer, startRedisServer } from "../../packages/dev/testing/node/index.ts";
-import { type Remote, startRemote } from "../../test/support/remote.ts";
+import { type Remote, startRemote } from "../../test/support/child-rpc.ts";
 import type { NetworkCalls } from "./network-host.ts";
 
 export type EngineName = "redis-server" | "embedded";

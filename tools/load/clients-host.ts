@@ -1,6 +1,6 @@
 import { createLocks, type Locks, restStore } from "../../packages/sdk/core/index.ts";
 import { type CountingClock, countingClock } from "../../packages/sdk/core/test-clock.ts";
-import { serve } from "../../test/support/remote.ts";
+import { serve } from "../../test/support/child-rpc.ts";
 import { anyOf, type Cycle, type CycleFigures, count, cycleRunner, namesFor } from "./cycles.ts";
 import { type Hold, Holds } from "./exclusion.ts";
 import { codeOfHttp, HTTP_CYCLES } from "./http-cycles.ts";

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Fault, startGateway } from "../../packages/dev/gateway/index.ts";
-import { serve } from "../../test/support/remote.ts";
+import { serve } from "../../test/support/child-rpc.ts";
 import { anyOf, below } from "./cycles.ts";
 import { ownMemory } from "./process-memory.ts";
 

@@ -1,8 +1,8 @@
 import { readFile } from "node:fs/promises";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { startRedisServer } from "../../packages/dev/testing/node/index.ts";
+import { type Remote, startRemote } from "../../test/support/child-rpc.ts";
 import { descendants } from "../../test/support/processes.ts";
-import { type Remote, startRemote } from "../../test/support/remote.ts";
 import { deployedCompatibility } from "../../test/support/worker.ts";
 import { startWorkerd } from "../../test/support/workerd.ts";
 import { inspectorAt } from "../support/inspector.ts";

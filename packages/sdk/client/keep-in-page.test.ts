@@ -3,7 +3,7 @@ import { createLocks } from "../core/index.ts";
 import { memoryStore } from "../stores/memory/index.ts";
 import { keepInPage } from "./keep-in-page.ts";
 
-// test/browser covers hidden, frozen, and blocked pages.
+// test/client/browser covers hidden, frozen, and blocked pages.
 
 let page: EventTarget;
 beforeEach(() => {

@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, vi } from "vitest";
 import { startReaper } from "../../../packages/dev/testing/node/redis-process.ts";
+import { type Remote, startRemote } from "../../support/child-rpc.ts";
 import { TOKEN } from "../../support/fixture.ts";
-import { type Remote, startRemote } from "../../support/remote.ts";
 import type { ClientCalls } from "./client-program.ts";
 
 const PROGRAM = new URL("client-program.ts", import.meta.url);

@@ -6,7 +6,7 @@ import {
   type Lease,
   restStore,
 } from "../../../packages/sdk/core/index.ts";
-import { serve } from "../../support/remote.ts";
+import { serve } from "../../support/child-rpc.ts";
 
 const [url = "", token = ""] = process.argv.slice(2);
 const store = restStore({ url, token });

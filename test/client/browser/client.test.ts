@@ -1,8 +1,8 @@
 import type { Browser, BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
-import { chromiumPath } from "../../scripts/system-packages.ts";
-import { KEY, type RunningService, startService } from "../client/service.ts";
-import { startChromium } from "../support/chromium.ts";
+import { chromiumPath } from "../../../scripts/system-packages.ts";
+import { startChromium } from "../../support/chromium.ts";
+import { KEY, type RunningService, startService } from "../service.ts";
 import type { Tab } from "./pages/tab.ts";
 import { type Site, startSite } from "./site.ts";
 

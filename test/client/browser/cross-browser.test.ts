@@ -1,8 +1,8 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
-import { KEY, type RunningService, startService } from "../client/service.ts";
-import { type AnyBrowser, type AnyTab, BROWSERS } from "../support/every-browser.ts";
+import { type AnyBrowser, type AnyTab, BROWSERS } from "../../support/cross-browser.ts";
+import { KEY, type RunningService, startService } from "../service.ts";
 import { startNetwork } from "./one-editor/network.ts";
-import type { EveryBrowserPage } from "./pages/every-browser.ts";
+import type { EveryBrowserPage } from "./pages/cross-browser.ts";
 import { type Site, startSite } from "./site.ts";
 
 // Smoke tests for Chromium, Firefox, and WebKit against a cross-origin lock service. Leases last ten minutes, so even

@@ -1,9 +1,9 @@
 import type { Dialog, Page } from "puppeteer-core";
 import { describe, expect, it, vi } from "vitest";
-import { chromiumPath } from "../../scripts/system-packages.ts";
-import { freeze, visibilityOf } from "../support/real-browsers.ts";
-import { PATIENCE, useLab } from "./lab.ts";
-import type { Lab } from "./pages/lab.ts";
+import { chromiumPath } from "../../../scripts/system-packages.ts";
+import { freeze, visibilityOf } from "../../support/real-browsers.ts";
+import type { Lab } from "./pages/renewal.ts";
+import { PATIENCE, useLab } from "./renewal-fixture.ts";
 
 // Tests that a page keeps locks held through `useLock`, `keepInPage`, and Web Locks.
 

@@ -1,16 +1,16 @@
 import type { Browser, BrowserContext, Page } from "puppeteer-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, vi } from "vitest";
-import { type RunningService, startService } from "../client/service.ts";
-import { ISSUER } from "../client/users.ts";
-import { startRealChromium } from "../support/real-browsers.ts";
-import type { Lab } from "./pages/lab.ts";
+import { startRealChromium } from "../../support/real-browsers.ts";
+import { type RunningService, startService } from "../service.ts";
+import { ISSUER } from "../tokens.ts";
+import type { Lab } from "./pages/renewal.ts";
 import { type Site, startSite } from "./site.ts";
 
 declare const lab: Lab;
 
 export const PATIENCE = { timeout: 30_000, interval: 50 };
 
-/** Starts Chromium with `pages/lab.ts` and a cross-origin lock service for one test file. */
+/** Starts Chromium with `pages/renewal.ts` and a cross-origin lock service for one test file. */
 export function useLab() {
   const stack = new AsyncDisposableStack();
   let site: Site;

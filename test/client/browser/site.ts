@@ -1,8 +1,8 @@
 import { json } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
-import { signToken } from "../client/users.ts";
-import { bundleApp } from "../support/bundle.ts";
-import { type Serving, serve } from "../support/serve.ts";
+import { bundleApp } from "../../support/bundle.ts";
+import { type Serving, serve } from "../../support/serve.ts";
+import { signToken } from "../tokens.ts";
 
 const PAGES = ["tab", "worker", "react", "lab", "every-browser"];
 

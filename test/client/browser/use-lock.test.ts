@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from "vitest";
-import { chromiumPath } from "../../scripts/system-packages.ts";
-import { freeze, visibilityOf } from "../support/real-browsers.ts";
-import { PATIENCE, useLab } from "./lab.ts";
-import type { Lab } from "./pages/lab.ts";
+import { chromiumPath } from "../../../scripts/system-packages.ts";
+import { freeze, visibilityOf } from "../../support/real-browsers.ts";
+import type { Lab } from "./pages/renewal.ts";
+import { PATIENCE, useLab } from "./renewal-fixture.ts";
 
 declare const lab: Lab;
 

@@ -9,8 +9,8 @@ import {
 } from "../../../packages/sdk/core/commands/index.ts";
 import { restStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
-import { everyPage } from "../../support/pages.ts";
-import { serverMicros } from "../../support/server-view.ts";
+import { everyPage } from "../../support/pagination.ts";
+import { serverMicros } from "../../support/server-state.ts";
 import { eventually, PATIENCE, restOptions } from "../waiting/queue.ts";
 
 let namespaces = 0;

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { Lease, Locks } from "../../../packages/sdk/core/index.ts";
 import { named } from "../../properties/calls.ts";
 import { type Client, type Fixture, onEveryEngine } from "../../support/fixture.ts";
-import { STALL_MS } from "../../support/stalls.ts";
+import { STALL_MS } from "../../support/stall-tolerance.ts";
 
 const WAIT_MS = 100 + STALL_MS;
 

@@ -5,8 +5,8 @@ import { survey } from "../../../packages/sdk/core/commands/index.ts";
 import { createLocks, restStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
-import { everyPage, listPages } from "../../support/pages.ts";
-import { STALL_MS } from "../../support/stalls.ts";
+import { everyPage, listPages } from "../../support/pagination.ts";
+import { STALL_MS } from "../../support/stall-tolerance.ts";
 import { eventually } from "../waiting/queue.ts";
 
 // Tests a database that restricts scripts to their declared keys, so they can't scan or read keys they discover.

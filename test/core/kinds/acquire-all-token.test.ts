@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { recordKey, serverMicros } from "../../support/server-view.ts";
+import { recordKey, serverMicros } from "../../support/server-state.ts";
 import { enqueue } from "../waiting/queue.ts";
 
 onEveryEngine("P2 the fencing token of several names", (f) => {

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
 import { keysOf } from "../../support/keys.ts";
-import { STALL_MS } from "../../support/stalls.ts";
+import { STALL_MS } from "../../support/stall-tolerance.ts";
 import {
   digestRequests,
   enqueue,

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { listPages } from "../../support/pages.ts";
+import { listPages } from "../../support/pagination.ts";
 import { scriptRequests, untilWaiting } from "../waiting/queue.ts";
 
 onEveryEngine("list", (fixture) => {

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Lease } from "../../../packages/sdk/core/index.ts";
-import { STALL_MS } from "../../support/stalls.ts";
+import { STALL_MS } from "../../support/stall-tolerance.ts";
 import { enqueue, eventually, grantedAt, onEveryWay, readState } from "../waiting/queue.ts";
 
 const TTL_MS = 600;

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { type Lease, LockLostError } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { STALL_MS } from "../../support/stalls.ts";
+import { STALL_MS } from "../../support/stall-tolerance.ts";
 import { eventually, readState } from "../waiting/queue.ts";
 
 onEveryEngine("re-entry", (fixture) => {

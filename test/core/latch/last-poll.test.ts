@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { startSimulation } from "../../../packages/dev/testing/simulation/index.ts";
 import { sleep } from "../../../packages/sdk/core/clock.ts";
-import { connect, settled } from "../../stopped-scripts/cast.ts";
+import { connect, settled } from "../../lua/interrupted/clients.ts";
 
 it("a wait without notifications polls once more before it times out", async () => {
   const simulation = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });

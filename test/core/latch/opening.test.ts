@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
 import { type Client, onEveryEngine } from "../../support/fixture.ts";
-import { recordKey } from "../../support/server-view.ts";
+import { recordKey } from "../../support/server-state.ts";
 import { lastRequest, polling } from "../waiting/queue.ts";
 
 const LONG = { waitMs: 15_000 };

@@ -2,11 +2,11 @@ import { describe, expect, it, vi } from "vitest";
 import { manualClock } from "../../../packages/dev/testing/index.ts";
 import { createLocks, LockTimeoutError, type Store } from "../../../packages/sdk/core/index.ts";
 import { countingClock } from "../../../packages/sdk/core/test-clock.ts";
+import { gate } from "../../support/event-order.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { gate } from "../../support/order.ts";
-import { recordKey } from "../../support/server-view.ts";
-import { STALL_MS } from "../../support/stalls.ts";
-import { withoutPolls } from "../../support/unsent.ts";
+import { recordKey } from "../../support/server-state.ts";
+import { STALL_MS } from "../../support/stall-tolerance.ts";
+import { withoutPolls } from "../../support/usage-errors.ts";
 import { eventually, polling } from "../waiting/queue.ts";
 
 onEveryEngine("latch: waiting", (f) => {

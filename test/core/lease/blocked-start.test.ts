@@ -4,8 +4,8 @@ import { type Clock, createLocks, type Lease } from "../../../packages/sdk/core/
 import { createCron, createCronOver, createOnce, storeCommands } from "../../../packages/sdk/cron/index.ts";
 import { lockRoute } from "../../../packages/sdk/http/hono/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
+import { gate } from "../../support/event-order.ts";
 import { movableClock, onEveryEngine } from "../../support/fixture.ts";
-import { gate } from "../../support/order.ts";
 
 // When grants arrive together, their callbacks start sequentially. Here, each callback blocks the thread for part of
 // the TTL.

@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { listPages } from "../../support/pages.ts";
+import { listPages } from "../../support/pagination.ts";
 import { onNodes } from "./support/nodes.ts";
 
 const always = { times: Number.POSITIVE_INFINITY };

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { LockLostError, lockedResponse } from "../../../packages/sdk/core/index.ts";
+import { gate } from "../../support/event-order.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { gate } from "../../support/order.ts";
 
 const advance = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 

@@ -2,8 +2,8 @@ import { Hono } from "hono";
 import { expect, it, vi } from "vitest";
 import { LockLostError, lockedResponse } from "../../../packages/sdk/core/index.ts";
 import { lockRoute } from "../../../packages/sdk/http/hono/index.ts";
+import { gate } from "../../support/event-order.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { gate } from "../../support/order.ts";
 
 /** A fetched response that never sends a chunk. On Node, only zstd needs to be inspected. */
 function silentOrigin(type = "text/csv") {

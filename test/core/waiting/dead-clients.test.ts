@@ -2,8 +2,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it, vi } from "vitest";
 import type { Lease } from "../../../packages/sdk/core/index.ts";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
-import { serverMicros } from "../../support/server-view.ts";
-import { STALL_MS } from "../../support/stalls.ts";
+import { serverMicros } from "../../support/server-state.ts";
+import { STALL_MS } from "../../support/stall-tolerance.ts";
 import { enqueue, grantedAt, heldName, killableNetwork, onEveryWay } from "./queue.ts";
 
 const CLAIM_MS = 600 + STALL_MS;

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { STALL_MS } from "../../support/stalls.ts";
+import { STALL_MS } from "../../support/stall-tolerance.ts";
 import {
   enqueue,
   eventually,

@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
+import { gate } from "../../support/event-order.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { gate } from "../../support/order.ts";
 import { eventually, heldName, readState } from "./queue.ts";
 
 onEveryEngine("onPlace", (f) => {

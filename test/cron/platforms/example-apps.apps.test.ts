@@ -15,7 +15,7 @@ import { example, lambdaFunction, startApp } from "../../platforms/site.ts";
 import { bundleApp } from "../../support/bundle.ts";
 import { TOKEN } from "../../support/fixture.ts";
 import { serve } from "../../support/serve.ts";
-import { distantHour, distantTime } from "../../support/stalls.ts";
+import { distantHour, distantTime } from "../../support/stall-tolerance.ts";
 import { deployedCompatibility } from "../../support/worker.ts";
 import { startWorkerd } from "../../support/workerd.ts";
 import { BODY, KEYS, type MessageOptions, message } from "./qstash/message.ts";

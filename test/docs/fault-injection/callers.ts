@@ -7,7 +7,7 @@ import { simulateReadableStream } from "ai";
 import { MockLanguageModelV4 } from "ai/test";
 import { vi } from "vitest";
 import { createClient } from "../../../packages/sdk/client/index.ts";
-import type { Pasted } from "./paste.ts";
+import type { Pasted } from "./load-recipe.ts";
 import { askProvider, PROVIDER, sleep, work } from "./provider.ts";
 
 // Simulated clients, schedulers, and queues that call recipes.

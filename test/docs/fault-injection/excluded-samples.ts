@@ -46,7 +46,7 @@ export const NOT_RECIPES: Readonly<Record<string, readonly string[]>> = {
     "service-quorum-nodes",
     "commands-create-locks-over",
   ],
-  "It is for a page, whose failures need a browser: see test/browser.": [
+  "It is for a page, whose failures need a browser: see test/client/browser.": [
     "examples/browser-tab/src/editor.ts",
     "examples/one-editor/page/document-list.tsx",
     "examples/one-editor/page/editor.tsx",

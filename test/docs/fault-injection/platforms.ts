@@ -3,7 +3,7 @@ import { createRequire } from "node:module";
 import { vi } from "vitest";
 import { createLocks, restStore } from "../../../packages/sdk/core/index.ts";
 import * as standalone from "../../../packages/sdk/standalone/index.ts";
-import type { Pasted, Surroundings } from "./paste.ts";
+import type { Pasted, Surroundings } from "./load-recipe.ts";
 import { askProvider, sleep, work, workWithStatusCode } from "./provider.ts";
 import type { Shutdown } from "./shutdown.ts";
 
@@ -16,7 +16,7 @@ const same = <T>(value: T) => value;
 
 /**
  * Mocks the platforms and anything that needs a socket, since virtual time doesn't wait for them. test/platforms,
- * test/cron/platforms, and test/install run the same code without mocks.
+ * test/cron/platforms, and test/package/install run the same code without mocks.
  *
  * @param register - Receives the handler or server that the recipe passes to its platform.
  * @param shutdown - Simulates process signals and exit.

@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
-import { NOT_RECIPES } from "./not-recipes.ts";
+import { NOT_RECIPES } from "./excluded-samples.ts";
 import { PAGES, read, SOURCES, type Source, sourcesAt } from "./sources.ts";
 import { TABLE } from "./table.ts";
 
 const addresses = [...Object.keys(TABLE), ...Object.values(NOT_RECIPES).flat()];
 const placeOf = ({ file, line }: Source) => `${file}:${line}`;
 
-it("every code block has an ID, and every block and example has a row in table.ts or a reason in not-recipes.ts", () => {
+it("every code block has an ID, and every block and example has a row in table.ts or a reason in excluded-samples.ts", () => {
   const listed = new Set(addresses.flatMap(sourcesAt));
   expect(SOURCES.filter((source) => !listed.has(source)).map(placeOf)).toEqual([]);
 });

@@ -6,7 +6,7 @@ import type { AddressInfo } from "node:net";
 import { extname, join } from "node:path";
 import { promisify } from "node:util";
 
-export const SITE = join(import.meta.dirname, "../../site");
+export const SITE = join(import.meta.dirname, "../../../site");
 export const DIST = join(SITE, "dist");
 /** GitHub Pages serves a site under the repository's name. */
 export const BASE = "/some-repository/";

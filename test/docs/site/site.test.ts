@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { freePort } from "../../packages/dev/testing/node/free-port.ts";
-import { startChromium } from "../support/chromium.ts";
+import { freePort } from "../../../packages/dev/testing/node/free-port.ts";
+import { startChromium } from "../../support/chromium.ts";
 import { BASE, DIST, fileAt, runInSite, SITE, serveSite } from "./built-site.ts";
 
 const read = (file: string) => readFileSync(join(DIST, file), "utf8");

@@ -1,12 +1,12 @@
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { startChromium } from "../../support/chromium.ts";
+import { gate } from "../../support/event-order.ts";
 import { TOKEN } from "../../support/fixture.ts";
-import { gate } from "../../support/order.ts";
 import { byAnn } from "../app.ts";
 import { type Database, startDatabase } from "./database.ts";
 import { SERVERS } from "./servers.ts";
-import { accept, type Item, type Respond, type Shop, startShop } from "./shop.ts";
+import { accept, type Item, type Respond, type Shop, startShop } from "./shop-backend.ts";
 
 // Runs the same cases against every variant of the wrapper.
 

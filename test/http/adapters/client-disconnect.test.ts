@@ -10,9 +10,9 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { idempotent } from "../../../packages/sdk/http/express/index.ts";
 import { idempotent as idempotentRoute } from "../../../packages/sdk/http/fastify/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
-import { gate } from "../../support/order.ts";
+import { gate } from "../../support/event-order.ts";
 import { serve } from "../../support/serve.ts";
-import { STALL_MS } from "../../support/stalls.ts";
+import { STALL_MS } from "../../support/stall-tolerance.ts";
 import { byAnn } from "../app.ts";
 
 // Tests what a handler on Node's server sees when its client disconnects, and what the retry receives.

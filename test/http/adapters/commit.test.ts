@@ -7,10 +7,10 @@ import * as forExpress from "../../../packages/sdk/http/express/index.ts";
 import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
 import { idempotency } from "../../../packages/sdk/http/hono/index.ts";
 import { idempotent, idempotentRun } from "../../../packages/sdk/http/index.ts";
-import { gate } from "../../support/order.ts";
+import { gate } from "../../support/event-order.ts";
 import { serve } from "../../support/serve.ts";
 import { byAnn } from "../app.ts";
-import { httpError, optionsWith } from "./caller.ts";
+import { httpError, optionsWith } from "./helpers.ts";
 
 // After `commit()`, no response lets the handler run again, in any framework.
 

@@ -9,10 +9,10 @@ import express, { type ErrorRequestHandler, type RequestHandler } from "express"
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import * as forExpress from "../../../packages/sdk/http/express/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
-import { gate } from "../../support/order.ts";
+import { gate } from "../../support/event-order.ts";
 import { serve } from "../../support/serve.ts";
 import { byAnn } from "../app.ts";
-import { callerOf, httpError, type Options, optionsWith, otherError } from "./caller.ts";
+import { callerOf, httpError, type Options, optionsWith, otherError } from "./helpers.ts";
 
 // Tests the ways of responding that are specific to Express.
 

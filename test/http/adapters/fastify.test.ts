@@ -5,9 +5,9 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { fastify, type RouteHandlerMethod } from "fastify";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
-import { gate } from "../../support/order.ts";
+import { gate } from "../../support/event-order.ts";
 import { byAnn } from "../app.ts";
-import { callerOf, httpError, type Options, optionsWith, otherError } from "./caller.ts";
+import { callerOf, httpError, type Options, optionsWith, otherError } from "./helpers.ts";
 
 // Tests the ways of responding that are specific to Fastify.
 

@@ -5,7 +5,7 @@ import { idempotent } from "../../../packages/sdk/http/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { blocksOf } from "../../docs/markdown.ts";
 import { startChromium } from "../../support/chromium.ts";
-import { gate } from "../../support/order.ts";
+import { gate } from "../../support/event-order.ts";
 import { serveApp } from "../app.ts";
 
 const GUIDE = "docs/guides/double-click.md";

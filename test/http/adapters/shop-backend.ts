@@ -1,6 +1,6 @@
 import type { ServerResponse } from "node:http";
 import { text } from "node:stream/consumers";
-import { type Gate, gate } from "../../support/order.ts";
+import { type Gate, gate } from "../../support/event-order.ts";
 import { type Serving, serve } from "../../support/serve.ts";
 
 /** An item unique to one test. Every handler forwards its order to the shop and returns the shop's response. */

@@ -6,7 +6,7 @@ import { createLocks, lockedResponse } from "../../../packages/sdk/core/index.ts
 import { idempotency, lockRoute } from "../../../packages/sdk/http/hono/index.ts";
 import { idempotent } from "../../../packages/sdk/http/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
-import { gate } from "../../support/order.ts";
+import { gate } from "../../support/event-order.ts";
 import { serve } from "../../support/serve.ts";
 import { PATIENCE } from "./client.ts";
 

@@ -5,7 +5,7 @@ import { gunzipSync } from "node:zlib";
 import { expect } from "vitest";
 import { type Serving, serve } from "../../support/serve.ts";
 import type { Plan } from "./plan.ts";
-import { Scene } from "./scene.ts";
+import { Scene } from "./shared-state.ts";
 
 export const SECRET = "0123456789abcdef";
 

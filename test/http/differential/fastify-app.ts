@@ -6,7 +6,7 @@ import { createGzip } from "node:zlib";
 import { type FastifyReply, type FastifyRequest, fastify, type RouteHandlerMethod } from "fastify";
 import { httpError } from "./express-app.ts";
 import { errorStatusOf } from "./plan.ts";
-import { Scene } from "./scene.ts";
+import { Scene } from "./shared-state.ts";
 
 const sceneOf = ({ headers }: FastifyRequest) => Scene.of(headers["x-scene"]);
 

@@ -21,7 +21,7 @@ import { expressApp } from "./express-app.ts";
 import { fastifyApp } from "./fastify-app.ts";
 import { type Fetch, fetchApp } from "./fetch-app.ts";
 import { type Plan, plans, REFUSALS, TOO_LONG } from "./plan.ts";
-import { Scene } from "./scene.ts";
+import { Scene } from "./shared-state.ts";
 
 // Differential test: each generated handler must respond the same way with and without the wrapper.
 

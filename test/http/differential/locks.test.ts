@@ -6,7 +6,7 @@ import { onRealEngine } from "../../support/fixture.ts";
 import { BROKEN, expectSame, FRAMING, PATIENCE, send, sendFirst, serveScenes, without } from "./client.ts";
 import { fetchApp, type Wrappers } from "./fetch-app.ts";
 import { plans } from "./plan.ts";
-import { Scene } from "./scene.ts";
+import { Scene } from "./shared-state.ts";
 
 // Each generated handler must respond the same way with and without a lock.
 

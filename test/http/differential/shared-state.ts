@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { MessageChannel } from "node:worker_threads";
 import { afterAll } from "vitest";
-import { gate } from "../../support/order.ts";
+import { gate } from "../../support/event-order.ts";
 import { LENGTHS, type Plan } from "./plan.ts";
 
 const textOf = (bytes: number) => "ab".repeat(bytes / 2);

@@ -6,7 +6,7 @@ import { expect, it, vi } from "vitest";
 import * as forExpress from "../../../packages/sdk/http/express/index.ts";
 import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
-import { gate } from "../../support/order.ts";
+import { gate } from "../../support/event-order.ts";
 import { serve } from "../../support/serve.ts";
 import { BROKEN, PATIENCE, send } from "./client.ts";
 import { oneOf } from "./plan.ts";

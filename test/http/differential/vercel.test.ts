@@ -4,12 +4,12 @@ import { beforeAll, expect, it, vi } from "vitest";
 import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { withVercelCron } from "../../../packages/sdk/cron/platforms/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
-import { distantHour } from "../../support/stalls.ts";
+import { distantHour } from "../../support/stall-tolerance.ts";
 import { BROKEN, expectSame, PATIENCE, SECRET, send, sendFirst, serveScenes } from "./client.ts";
 import { expressApp } from "./express-app.ts";
 import { type Fetch, fetchApp } from "./fetch-app.ts";
 import { plans, REFUSALS } from "./plan.ts";
-import { Scene } from "./scene.ts";
+import { Scene } from "./shared-state.ts";
 
 // Runs the handlers from idempotent.test.ts as cron routes, with a separate job per scenario.
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { type Simulation, startSimulation } from "../../packages/dev/testing/simulation/index.ts";
-import type { Lease } from "../../packages/sdk/core/index.ts";
-import { Cast, connect, settled, TTL_MS } from "./cast.ts";
-import { SCENES, type Scene } from "./scenes.ts";
+import { type Simulation, startSimulation } from "../../../packages/dev/testing/simulation/index.ts";
+import type { Lease } from "../../../packages/sdk/core/index.ts";
+import { Cast, connect, settled, TTL_MS } from "./clients.ts";
+import { SCENES, type Scene } from "./scenarios.ts";
 
 /** The command limit per script, regardless of the number of waiters or holders. */
 const MOST_COMMANDS = 60;

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { type Simulation, startSimulation } from "../../packages/dev/testing/simulation/index.ts";
-import { Cast, MUTEX, settled } from "./cast.ts";
+import { type Simulation, startSimulation } from "../../../packages/dev/testing/simulation/index.ts";
+import { Cast, MUTEX, settled } from "./clients.ts";
 
 const QUEUE = "holdfast:{n}:queue";
 /** Enough for a few round trips, and far less than a claim window. */

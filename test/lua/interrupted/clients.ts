@@ -1,5 +1,5 @@
-import type { SimulatedClient, Simulation } from "../../packages/dev/testing/simulation/index.ts";
-import { sleep } from "../../packages/sdk/core/commands/index.ts";
+import type { SimulatedClient, Simulation } from "../../../packages/dev/testing/simulation/index.ts";
+import { sleep } from "../../../packages/sdk/core/commands/index.ts";
 import {
   type AcquireOptions,
   createLocks,
@@ -7,7 +7,7 @@ import {
   type Locks,
   type LockVerbs,
   restStore,
-} from "../../packages/sdk/core/index.ts";
+} from "../../../packages/sdk/core/index.ts";
 
 /** Short, so dead clients' leases expire quickly. */
 export const TTL_MS = 5000;

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
-import { createLocks, restStore, type Store } from "../../packages/sdk/core/index.ts";
-import { killableNetwork, restOptions, untilWaiting } from "../core/waiting/queue.ts";
-import { type Fixture, onEveryEngine } from "../support/fixture.ts";
+import { createLocks, restStore, type Store } from "../../../packages/sdk/core/index.ts";
+import { killableNetwork, restOptions, untilWaiting } from "../../core/waiting/queue.ts";
+import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
 
 /** The limits from guarantee P13. */
 const MAX_COMMANDS_FOR_ONE_NAME = 120;

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { startSimulation } from "../../packages/dev/testing/simulation/index.ts";
-import { Cast, MUTEX, settled } from "./cast.ts";
+import { startSimulation } from "../../../packages/dev/testing/simulation/index.ts";
+import { Cast, MUTEX, settled } from "./clients.ts";
 
 it("P13 the queue keeps a TTL after a script that was stopped when it had skipped a waiter", async () => {
   const simulation = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });

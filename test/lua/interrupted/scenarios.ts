@@ -1,5 +1,5 @@
-import { cancelScript } from "../../packages/sdk/core/commands/scripts.generated.ts";
-import type { Lease, Locks } from "../../packages/sdk/core/index.ts";
+import { cancelScript } from "../../../packages/sdk/core/commands/scripts.generated.ts";
+import type { Lease, Locks } from "../../../packages/sdk/core/index.ts";
 import {
   type Cast,
   type Kind,
@@ -10,7 +10,7 @@ import {
   semaphore,
   TTL_MS,
   WRITER,
-} from "./cast.ts";
+} from "./clients.ts";
 
 /** A scenario: an initial lock state and a client operation whose script is stopped. */
 export interface Scene {

@@ -1,9 +1,9 @@
 import { dirname } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
-import { example } from "../platforms/site.ts";
-import { bundleApp } from "../support/bundle.ts";
-import { serve } from "../support/serve.ts";
+import { example } from "../../platforms/site.ts";
+import { bundleApp } from "../../support/bundle.ts";
+import { serve } from "../../support/serve.ts";
 import { type Runtime, startRuntime } from "./lambda-runtime.ts";
 import { usePackage } from "./projects.ts";
 

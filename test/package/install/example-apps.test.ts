@@ -2,9 +2,9 @@ import { spawn } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, vi } from "vitest";
-import { freePort } from "../../packages/dev/testing/node/free-port.ts";
-import { realRedis, startRedisServer } from "../../packages/dev/testing/node/index.ts";
-import { startPayments } from "../platforms/site.ts";
+import { freePort } from "../../../packages/dev/testing/node/free-port.ts";
+import { realRedis, startRedisServer } from "../../../packages/dev/testing/node/index.ts";
+import { startPayments } from "../../platforms/site.ts";
 import { usePackage } from "./projects.ts";
 
 // Follows "Run the example apps" in an empty folder. test/platforms runs the apps whose tools take long to install.

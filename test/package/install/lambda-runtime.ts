@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import type { ServerResponse } from "node:http";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
-import { serve } from "../support/serve.ts";
+import { serve } from "../../support/serve.ts";
 import type { Project } from "./projects.ts";
 
 const CLIENT = "node_modules/aws-lambda-ric";

@@ -1,6 +1,6 @@
 import { delimiter, join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
-import { installedPath } from "../support/installed.ts";
+import { installedPath } from "../../support/install-package.ts";
 import { DENO_FOLDER, filesOf, startBackend, startServer, together } from "./platform-pages.ts";
 import { compilerOptions, type Project, usePackage } from "./projects.ts";
 

@@ -5,9 +5,9 @@ import { copyFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { vi } from "vitest";
-import { blocksOf } from "../docs/markdown.ts";
-import { installedPath } from "../support/installed.ts";
-import { serve } from "../support/serve.ts";
+import { blocksOf } from "../../docs/markdown.ts";
+import { installedPath } from "../../support/install-package.ts";
+import { serve } from "../../support/serve.ts";
 import type { Project } from "./projects.ts";
 
 // Helpers shared by the Deno, Supabase, and Netlify docs tests.

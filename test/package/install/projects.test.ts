@@ -1,8 +1,8 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
-import { lockService } from "../../packages/service/server/index.ts";
-import { ENTRIES, ESM_ONLY } from "../../scripts/package/entries.ts";
+import { lockService } from "../../../packages/service/server/index.ts";
+import { ENTRIES, ESM_ONLY } from "../../../scripts/package/entries.ts";
 import { BUNDLED_FILES, BUNDLERS, bundlerCases } from "./bundlers.ts";
 import {
   COMPILERS,

@@ -4,9 +4,9 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, vi } from "vitest";
-import manifest from "../../package.json" with { type: "json" };
-import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
-import { userEnvironment } from "../support/installed.ts";
+import manifest from "../../../package.json" with { type: "json" };
+import { type Gateway, startGateway } from "../../../packages/dev/gateway/index.ts";
+import { userEnvironment } from "../../support/install-package.ts";
 
 /** Typical user programs and their compiler options. */
 

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { freePort } from "../../packages/dev/testing/node/free-port.ts";
+import { freePort } from "../../../packages/dev/testing/node/free-port.ts";
 
 const CONFIG = (folder: string) => `
 storage: ${folder}/storage

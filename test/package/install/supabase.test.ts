@@ -1,8 +1,8 @@
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from "vitest";
-import { createLocks } from "../../packages/sdk/core/index.ts";
-import { createCron } from "../../packages/sdk/cron/index.ts";
+import { createLocks } from "../../../packages/sdk/core/index.ts";
+import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { DENO_FOLDER, filesOf, startBackend, startServer, together, unpack } from "./platform-pages.ts";
 import { type Project, usePackage } from "./projects.ts";
 

@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { freePort } from "../../packages/dev/testing/node/free-port.ts";
-import { withWorkerDev } from "../support/worker-dev.ts";
+import { freePort } from "../../../packages/dev/testing/node/free-port.ts";
+import { withWorkerDev } from "../../support/worker-dev.ts";
 import { usePackage } from "./projects.ts";
 
 const { file, newProject } = usePackage();

@@ -4,10 +4,10 @@ import { readFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, expect, it, vi } from "vitest";
-import manifest from "../../package.json" with { type: "json" };
-import { freePort } from "../../packages/dev/testing/node/free-port.ts";
-import { createClient } from "../../packages/sdk/client/index.ts";
-import { withWorkerDev } from "../support/worker-dev.ts";
+import manifest from "../../../package.json" with { type: "json" };
+import { freePort } from "../../../packages/dev/testing/node/free-port.ts";
+import { createClient } from "../../../packages/sdk/client/index.ts";
+import { withWorkerDev } from "../../support/worker-dev.ts";
 import { startEditor } from "./editor.ts";
 import { Project } from "./projects.ts";
 
@@ -128,7 +128,7 @@ it("Vitest's watch mode repeats a test when its script changes, and fails it whi
 });
 
 it("Vitest's watch mode builds the Worker again for a test that runs it, and caches no such build", async () => {
-  await using vitest = watch("test/e2e/worker.test.ts", "--bail=1");
+  await using vitest = watch("test/service/deploy/worker.test.ts", "--bail=1");
   expect(await vitest.nextRun()).toMatch(/PASS +Waiting for file changes/);
   await using _ = await breakScript("acquire");
   expect(await vitest.nextRun()).toMatch(/Tests +\d+ failed/);

@@ -3,8 +3,8 @@ import { globSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { rolldown } from "rolldown";
-import { userEnvironment } from "../support/installed.ts";
-import { importsOf, releaseSources } from "../support/released.ts";
+import { importsOf, releaseSources } from "../../support/build-releases.ts";
+import { userEnvironment } from "../../support/install-package.ts";
 
 /** Maps each packaged CLI to a glob matching its source in any release. */
 export const PROGRAMS = {

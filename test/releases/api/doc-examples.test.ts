@@ -3,16 +3,16 @@ import { rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { blocksOf } from "../docs/markdown.ts";
-import { fileOf, useReader } from "../docs/reader.ts";
-import { installedPath } from "../support/installed.ts";
-import { RELEASES, releaseSources } from "../support/released.ts";
+import { blocksOf } from "../../docs/markdown.ts";
+import { fileOf, useReader } from "../../docs/snippet-runner.ts";
+import { RELEASES, releaseSources } from "../../support/build-releases.ts";
+import { installedPath } from "../../support/install-package.ts";
 import { REWORDED } from "./known-changes.ts";
-import { upgradedProject } from "./release.ts";
+import { upgradedProject } from "./upgraded-project.ts";
 
 // Users copied examples from each release's docs, so these must compile and run unchanged against the packed package.
 
-const ROOT = fileURLToPath(new URL("../..", import.meta.url));
+const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
 const COMPILER_OPTIONS = {
   strict: true,
   exactOptionalPropertyTypes: true,

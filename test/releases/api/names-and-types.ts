@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript-api";
-import { entriesOf, importsOf } from "../support/released.ts";
+import { entriesOf, importsOf } from "../../support/build-releases.ts";
 import { TypeComparison } from "./compare-types.ts";
 import { EXCEPTIONS } from "./known-changes.ts";
 

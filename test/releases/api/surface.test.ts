@@ -3,12 +3,12 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { RELEASES, releaseFolder, releaseSources } from "../support/released.ts";
+import { RELEASES, releaseFolder, releaseSources } from "../../support/build-releases.ts";
 import { accepts, buildProgram, callsInHelp, PROGRAMS } from "./command-line.ts";
 import { isUnexplained } from "./known-changes.ts";
 import { compareImports } from "./names-and-types.ts";
-import { upgradedProject } from "./release.ts";
 import { factsOf, requiredOf } from "./routes.ts";
+import { upgradedProject } from "./upgraded-project.ts";
 
 // Checks that the packed package still offers everything in each release's Git commit.
 

@@ -4,9 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { installPackage } from "../support/installed.ts";
+import { installPackage } from "../../support/install-package.ts";
 
-const ROOT = fileURLToPath(new URL("../..", import.meta.url));
+const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
 const execute = promisify(execFile);
 
 /** Libraries imported by the releases' docs and the package's types. */

@@ -2,8 +2,8 @@ import { mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { createVitest, type TestModule } from "vitest/node";
-import { writeScripts } from "../../scripts/lua/generate.ts";
-import { isInClone } from "../support/released.ts";
+import { writeScripts } from "../../../scripts/lua/generate.ts";
+import { isInClone } from "../../support/build-releases.ts";
 import { KNOWN_FAILURES, type KnownFailure } from "./known-failures.ts";
 import { checkOutTests } from "./release-tests.ts";
 

@@ -2,23 +2,27 @@ import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, globSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
-import { ENTRIES } from "../../scripts/package/entries.ts";
-import { entriesOf, RELEASED_LIBRARIES, releaseSources } from "../support/released.ts";
+import { ENTRIES } from "../../../scripts/package/entries.ts";
+import { entriesOf, RELEASED_LIBRARIES, releaseSources } from "../../support/build-releases.ts";
 
-const ROOT = fileURLToPath(new URL("../..", import.meta.url));
+const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
 
 /** Excluded test folders and files, grouped by reason. Includes the names they had in every release. */
 const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
   "they need a build, a browser, or other runtimes, or take minutes": [
     "test/browser/",
+    "test/client/browser/",
     "test/cli/",
     "test/platforms/",
     "/dashboard/",
     "/forms/forms.",
+    "/adapters/all-adapters.",
     "/service/fuzz.",
     "test/service/outage.",
     "test/service/requests.",
+    "test/service/subrequest-limit.",
     "/platforms.",
+    "/platforms/example-apps.",
     "/workerd.",
     "/durable-object.",
   ],
@@ -29,8 +33,10 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     "test/docs/fault-injection/",
     "test/support/",
     "test/groups.",
+    "test/tooling/groups.",
     "test/rooms.",
     "test/boundaries.",
+    "test/tooling/import-boundaries.",
     "test/lua/",
     "/memory/judge/",
     "/memory/differential/",

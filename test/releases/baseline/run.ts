@@ -3,7 +3,11 @@ import { fileURLToPath } from "node:url";
 
 // `npm test -- versions` runs both parts of the group. `npm test -- versions PART [ARGUMENT…]` runs one.
 
-const PARTS = ["last-release", "servers"];
+const SCRIPTS: Readonly<Record<string, string>> = {
+  "last-release": "./last-release.ts",
+  servers: "../../lua/server-versions.ts",
+};
+const PARTS = Object.keys(SCRIPTS);
 
 const [named, ...args] = process.argv.slice(2);
 if (named !== undefined && !PARTS.includes(named)) {
@@ -13,7 +17,7 @@ if (named !== undefined && !PARTS.includes(named)) {
   process.exit(2);
 }
 const statuses = (named === undefined ? PARTS : [named]).map((part) => {
-  const script = fileURLToPath(new URL(`${part}.ts`, import.meta.url));
+  const script = fileURLToPath(new URL(SCRIPTS[part] ?? "", import.meta.url));
   return spawnSync(process.execPath, [script, ...args], { stdio: "inherit" }).status ?? 1;
 });
 // Only `servers` can be skipped, and it runs last, so a skip never hides a failure.

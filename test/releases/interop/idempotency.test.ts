@@ -1,8 +1,8 @@
 import { Hono } from "hono";
 import { expect, it, vi } from "vitest";
-import { idempotent } from "../../packages/sdk/http/index.ts";
-import { onEveryEngine } from "../support/fixture.ts";
-import { current, releases, storeOf } from "../support/releases.ts";
+import { idempotent } from "../../../packages/sdk/http/index.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
+import { current, releases, storeOf } from "../../support/mixed-versions.ts";
 
 const FORM = '--edge\r\ncontent-disposition: form-data; name="amount"\r\n\r\n420\r\n--edge--\r\n';
 

@@ -1,14 +1,14 @@
 import { Hono } from "hono";
 import { expect, it, vi } from "vitest";
-import { allJobs, BEGIN, cronClient } from "../cron/client.ts";
-import { gate } from "../support/order.ts";
+import { allJobs, BEGIN, cronClient } from "../../cron/client.ts";
+import { gate } from "../../support/event-order.ts";
 import {
   isRefusal,
   storeOf,
   type Version,
   whereVersionsContend,
   whereVersionsMeet,
-} from "../support/releases.ts";
+} from "../../support/mixed-versions.ts";
 
 const OPTIONS = { throwOnFailure: false, attempts: 2, occurrence: "2026-01-01T02:00:00.000Z" };
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { eventually } from "../core/waiting/queue.ts";
-import { locksOf, whereVersionsMeet } from "../support/releases.ts";
+import { eventually } from "../../core/waiting/queue.ts";
+import { locksOf, whereVersionsMeet } from "../../support/mixed-versions.ts";
 
 // On a busy machine, a client may claim its grant late.
 const WAIT = { waitMs: 50_000, claimMs: 5000 };

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { createRandom } from "../../packages/dev/testing/random.ts";
-import type { Locks } from "../../packages/sdk/core/index.ts";
-import { eventually, untilWaiting } from "../core/waiting/queue.ts";
-import { CAPACITY, contend, type Way } from "../support/contend.ts";
-import { locksOf, storeOf, whereVersionsContend, whereVersionsMeet } from "../support/releases.ts";
+import { createRandom } from "../../../packages/dev/testing/random.ts";
+import type { Locks } from "../../../packages/sdk/core/index.ts";
+import { eventually, untilWaiting } from "../../core/waiting/queue.ts";
+import { CAPACITY, contend, type Way } from "../../support/contention.ts";
+import { locksOf, storeOf, whereVersionsContend, whereVersionsMeet } from "../../support/mixed-versions.ts";
 
 whereVersionsMeet("a mutex of another version", (f, { first, second, opens }) => {
   // On a busy machine, a client may claim its grant late.

@@ -1,8 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { expect, it, vi } from "vitest";
-import { slowly } from "../once/clients.ts";
-import { gate } from "../support/order.ts";
-import { storeOf, whereVersionsContend } from "../support/releases.ts";
+import { slowly } from "../../once/clients.ts";
+import { gate } from "../../support/event-order.ts";
+import { storeOf, whereVersionsContend } from "../../support/mixed-versions.ts";
 
 const WITHOUT_LONG_RESULTS = ["b1fa972", "7429ad0", "9f9c896a", "8a7264d5"];
 

@@ -1,9 +1,9 @@
 import { describe, expect, it, vi } from "vitest";
-import type { Locks, QuorumOptions, QuorumStore, Store } from "../../packages/sdk/core/index.ts";
-import { onNodes, type QuorumFixture } from "../core/quorum/support/nodes.ts";
-import { CAPACITY, contend } from "../support/contend.ts";
-import { TOKEN } from "../support/fixture.ts";
-import { current, meetings, releases, type Version } from "../support/releases.ts";
+import type { Locks, QuorumOptions, QuorumStore, Store } from "../../../packages/sdk/core/index.ts";
+import { onNodes, type QuorumFixture } from "../../core/quorum/support/nodes.ts";
+import { CAPACITY, contend } from "../../support/contention.ts";
+import { TOKEN } from "../../support/fixture.ts";
+import { current, meetings, releases, type Version } from "../../support/mixed-versions.ts";
 
 const maxTtlMs = 5000;
 const patient = { timeout: 45_000, interval: 50 };

@@ -1,11 +1,11 @@
 import type { Hono } from "hono";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import type { Client } from "../../packages/sdk/client/index.ts";
-import { inspectKey } from "../../packages/sdk/once/admin.ts";
-import type { LockServiceOptions } from "../../packages/service/server/index.ts";
-import { eventually } from "../core/waiting/queue.ts";
-import { onRealEngine, TOKEN } from "../support/fixture.ts";
-import { current, meetings, releases, type Version } from "../support/releases.ts";
+import type { Client } from "../../../packages/sdk/client/index.ts";
+import { inspectKey } from "../../../packages/sdk/once/admin.ts";
+import type { LockServiceOptions } from "../../../packages/service/server/index.ts";
+import { eventually } from "../../core/waiting/queue.ts";
+import { onRealEngine, TOKEN } from "../../support/fixture.ts";
+import { current, meetings, releases, type Version } from "../../support/mixed-versions.ts";
 
 const OPERATOR = "operator-key-for-tests";
 const PATIENCE = { timeout: 10_000, interval: 20 };

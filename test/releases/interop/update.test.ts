@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { onEveryEngine } from "../support/fixture.ts";
-import { current, locksOf, releases } from "../support/releases.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
+import { current, locksOf, releases } from "../../support/mixed-versions.ts";
 
 const increment = (value: string | null) => String(Number(value) + 1);
 

@@ -1,8 +1,8 @@
 import { abort, acquire, errors, fences, mutexEntry, upstash } from "./acquire.ts";
 import { client } from "./client.ts";
 import { first } from "./first.ts";
-import { contend, wakeUp } from "./hand-over.ts";
-import { expire, renew, taken } from "./lease-life.ts";
+import { contend, wakeUp } from "./handover.ts";
+import { expire, renew, taken } from "./lease-lifecycle.ts";
 import { response } from "./locked-response.ts";
 import { memory } from "./memory.ts";
 import { lazy, type Scenario } from "./scenario.ts";

@@ -1,4 +1,4 @@
-import { handOver } from "./hand-over.ts";
+import { handOver } from "./handover.ts";
 import { lazy, type Scenario } from "./scenario.ts";
 
 /** Scenarios for runtimes with TCP. Redis clients are imported lazily because other runtimes can't load them. */

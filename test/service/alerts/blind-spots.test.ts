@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
-import { startVirtualGateway } from "../../support/virtual/gateway.ts";
-import { FOR_A_DAY, inTenant, MINUTE_MS, sleep, startScene } from "./scene.ts";
+import { startVirtualGateway } from "../../support/virtual-time/gateway.ts";
+import { FOR_A_DAY, inTenant, MINUTE_MS, sleep, startScene } from "./fixture.ts";
 
 onEveryEngine("alerts have no blind spots", (fixture) => {
   describe("a problem is over", () => {

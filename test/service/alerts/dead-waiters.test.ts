@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./scene.ts";
+import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./fixture.ts";
 
 onEveryEngine("waiters that have died", (fixture) => {
   /** Acquires each lock and queues waiters that never open their streams. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { FOR_A_DAY, inTenant, MINUTE_MS, sleep, startScene } from "./scene.ts";
+import { FOR_A_DAY, inTenant, MINUTE_MS, sleep, startScene } from "./fixture.ts";
 
 onEveryEngine("alerts", (fixture) => {
   describe("about jobs", () => {

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./scene.ts";
+import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./fixture.ts";
 
 onEveryEngine("a database that is full", (fixture) => {
   async function fill(): Promise<void> {

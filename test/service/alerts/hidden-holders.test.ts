@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { FOR_A_DAY, MINUTE_MS, type Scene, sleep, startScene } from "./scene.ts";
+import { FOR_A_DAY, MINUTE_MS, type Scene, sleep, startScene } from "./fixture.ts";
 
 const SHORT = { ttlMs: 10 * MINUTE_MS, renew: false } as const;
 

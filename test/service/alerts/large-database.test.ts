@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./scene.ts";
+import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./fixture.ts";
 
 const SORTED = "/v1/locks?sort=name";
 const names = ({ json }: { json: { locks: { name: string }[] } }) => json.locks.map(({ name }) => name);

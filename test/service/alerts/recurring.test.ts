@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { restStore } from "../../../packages/sdk/core/index.ts";
 import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
-import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./scene.ts";
+import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./fixture.ts";
 
 onEveryEngine("alerts that come again", (fixture) => {
   it.each([1, 3])("a shared hold is resolved beside %i others, and the next is reported", async (count) => {

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { type Gateway, startGateway } from "../../../packages/dev/gateway/index.ts";
 import { lockService, optionsFromVariables } from "../../../packages/service/server/index.ts";
 import { SOON } from "../../../packages/service/server/test-service.ts";
-import { clearBeforeSecondTry } from "../../support/second-try.ts";
+import { clearBeforeSecondTry } from "../../support/clear-before-retry.ts";
 import { serve } from "../../support/serve.ts";
 import { type RunningWorker, startWorker } from "../../support/worker.ts";
 

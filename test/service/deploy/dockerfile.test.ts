@@ -5,9 +5,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { freePort } from "../../packages/dev/testing/node/free-port.ts";
-import { userEnvironment } from "../support/installed.ts";
-import { freshClone, ROOT } from "./start-run.ts";
+import { freePort } from "../../../packages/dev/testing/node/free-port.ts";
+import { userEnvironment } from "../../support/install-package.ts";
+import { freshClone, ROOT } from "../../tooling/start-run.ts";
 
 const execute = promisify(execFile);
 

@@ -1,9 +1,9 @@
 import { connect, type Socket } from "node:net";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
-import { createClient, watchLocks } from "../../packages/sdk/client/index.ts";
-import { clearBeforeSecondTry } from "../support/second-try.ts";
-import { type RunningWorker, startWorker } from "../support/worker.ts";
+import { type Gateway, startGateway } from "../../../packages/dev/gateway/index.ts";
+import { createClient, watchLocks } from "../../../packages/sdk/client/index.ts";
+import { clearBeforeSecondTry } from "../../support/clear-before-retry.ts";
+import { type RunningWorker, startWorker } from "../../support/worker.ts";
 
 const KEY = "test-api-key";
 const TOKEN = "test-store-token";

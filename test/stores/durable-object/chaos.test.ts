@@ -2,8 +2,8 @@ import { expect, it, vi } from "vitest";
 import { checkHistory, type HistoryEvent } from "../../../packages/dev/testing/history/index.ts";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { createOnce } from "../../../packages/sdk/once/index.ts";
-import { type Hold, hold } from "./support/hold.ts";
 import { callInWorker, objectStore, PATIENCE, watch } from "./support/object.ts";
+import { type Hold, hold } from "./support/observed-lease.ts";
 import { withRuntime } from "./support/runtime.ts";
 
 const ROUNDS = 3;

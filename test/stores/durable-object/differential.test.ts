@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { compareStores } from "../memory/differential/compare.ts";
 import { SUBJECTS } from "../memory/differential/subjects.ts";
 import { withRuntime } from "./support/runtime.ts";
-import { emptySides } from "./support/sides.ts";
+import { emptySides } from "./support/store-pair.ts";
 
 const MOVES = 100;
 /** Set `HOLDFAST_PROPERTY_SEED` (for example, to 7) to generate different sequences. */

@@ -16,7 +16,7 @@ import { COMMANDS } from "../../../packages/sdk/stores/memory/commands.ts";
 import { callObject } from "./support/binding.ts";
 import { objectStore, START_MS, watch } from "./support/object.ts";
 import { withRuntime } from "./support/runtime.ts";
-import type { Fetched } from "./support/wire.ts";
+import type { Fetched } from "./support/worker-messages.ts";
 
 // The fixture is a recording of version 1: calls a millisecond apart, their responses, and the resulting rows. Never
 // change it. If these tests fail, deployed Workers and objects would too, so make the code read the old format as well.

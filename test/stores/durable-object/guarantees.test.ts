@@ -5,7 +5,7 @@ import { createLocks, type LockEvent } from "../../../packages/sdk/core/index.ts
 import { objectStore, PATIENCE, START_MS } from "./support/object.ts";
 import { withRuntime } from "./support/runtime.ts";
 
-// The contract suite covers P1, P3, P6, P7, and P11. `restart.test.ts` covers P2, and `idle.test.ts` covers P9. P13
+// The contract suite covers P1, P3, P6, P7, and P11. `restart.test.ts` covers P2, and `idle-cleanup.test.ts` covers P9. P13
 // only concerns scripts.
 
 const TTL_MS = 60_000;

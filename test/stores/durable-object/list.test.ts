@@ -3,7 +3,7 @@ import { manualClock } from "../../../packages/dev/testing/index.ts";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
-import { listPages } from "../../support/pages.ts";
+import { listPages } from "../../support/pagination.ts";
 import { objectStore, START_MS, watch } from "./support/object.ts";
 import { withRuntime } from "./support/runtime.ts";
 

@@ -2,9 +2,9 @@ import { expect, it } from "vitest";
 import { listLocks } from "../../../packages/sdk/core/commands/list-locks.ts";
 import { createGuard, createLocks, systemClock } from "../../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
-import { numbered } from "./support/fill.ts";
 import { objectStore, START_MS, watch } from "./support/object.ts";
 import { withRuntime } from "./support/runtime.ts";
+import { numbered } from "./support/seed-data.ts";
 
 const NAMESPACE = "holdfast";
 const now = () => START_MS;

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, expect, it } from "vitest";
-import { gate } from "../order.ts";
-import { ifTryFails } from "../tries.ts";
+import { ifTryFails } from "../attempts.ts";
+import { gate } from "../event-order.ts";
 
-// `test/e2e/second-try.test.ts` runs these tests individually with one retry.
+// `test/tooling/test-retries.test.ts` runs these tests individually with one retry.
 
 const testsEnded = gate();
 afterAll(async () => {

@@ -1,5 +1,5 @@
 import { defineConfig } from "vitest/config";
 
 export default defineConfig({
-  test: { root: import.meta.dirname, include: ["*.sample.ts"], setupFiles: ["../each-try.ts"], retry: 1 },
+  test: { root: import.meta.dirname, include: ["*.sample.ts"], setupFiles: ["../attempt-hook.ts"], retry: 1 },
 });

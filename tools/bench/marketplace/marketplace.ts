@@ -1,5 +1,5 @@
 import { Redis } from "ioredis";
-import { type Remote, startRemote } from "../../../test/support/remote.ts";
+import { type Remote, startRemote } from "../../../test/support/child-rpc.ts";
 import { type Bench, begin, inTurns } from "../bench.ts";
 import { microsIn } from "../command-stats.ts";
 import { GUARDS, type GuardName, rivalOf } from "./guards.ts";

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { Redis } from "ioredis";
-import { serve } from "../../../test/support/remote.ts";
+import { serve } from "../../../test/support/child-rpc.ts";
 import { GUARDS, type GuardName } from "./guards.ts";
 import { accountOf, FUNDS, inventoryOf, MARKET, newItem, type Trades } from "./market.ts";
 

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { get, type IncomingMessage } from "node:http";
 import { createLocks, restStore } from "../../../packages/sdk/core/index.ts";
-import { serveExport } from "../../../test/support/export-app.ts";
+import { serveExport } from "../../../test/support/csv-export-app.ts";
 import { type Bench, begin } from "../bench.ts";
 
 const PATHS = ["unwrapped", "lockedResponse", "lockRoute"];

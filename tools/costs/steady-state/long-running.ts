@@ -5,7 +5,7 @@ import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { cloudflareCron } from "../../../packages/sdk/cron/platforms/index.ts";
 import { HOUR_MS, MINUTE_MS, TASK_LIMITS } from "../../../packages/sdk/runs/validate.ts";
 import { lockService } from "../../../packages/service/server/index.ts";
-import { ISSUER, signToken } from "../../../test/client/users.ts";
+import { ISSUER, signToken } from "../../../test/client/tokens.ts";
 import { scaled, sleep, type Usage, withMeter } from "./meter.ts";
 
 // Measures the steady-state cost of long-running workloads.

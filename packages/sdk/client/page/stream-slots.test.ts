@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { inSlot } from "./stream-slots.ts";
 
-// Node also has Web Locks. Each call simulates a tab; test/browser uses real tabs but lacks HTTP/2.
+// Node also has Web Locks. Each call simulates a tab; test/client/browser uses real tabs but lacks HTTP/2.
 
 const SERVICE = "https://locks.example/";
 

@@ -1,7 +1,7 @@
 import type { LockKind } from "../../core/commands/target.ts";
 
 // The request and response fields the client uses. The service depends on the SDK, so its schemas can't be imported
-// here. `test/client/bodies.test.ts` type-checks the two against each other.
+// here. `test/client/protocol-types.test.ts` type-checks the two against each other.
 
 interface AcquireParams {
   ttlMs: number;

@@ -1,8 +1,8 @@
 import type { Browser } from "puppeteer-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { chromiumPath } from "../../../scripts/system-packages.ts";
-import type { AppProcess } from "../../platforms/site.ts";
-import { freeze, startRealChromium, visibilityOf } from "../../support/real-browsers.ts";
+import { chromiumPath } from "../../../../scripts/system-packages.ts";
+import type { AppProcess } from "../../../platforms/site.ts";
+import { freeze, startRealChromium, visibilityOf } from "../../../support/real-browsers.ts";
 import { startOneEditor, type Tab, userOf, walkMainPath } from "./app.ts";
 import { startNetwork } from "./network.ts";
 

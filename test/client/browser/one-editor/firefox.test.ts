@@ -1,6 +1,6 @@
 import { it } from "vitest";
-import { firefoxPath } from "../../../scripts/system-packages.ts";
-import { startFirefox } from "../../support/real-browsers.ts";
+import { firefoxPath } from "../../../../scripts/system-packages.ts";
+import { startFirefox } from "../../../support/real-browsers.ts";
 import { startOneEditor, walkMainPath } from "./app.ts";
 
 // `npm test -- apps` tries to install Firefox. In CI, a missing browser is a failure.

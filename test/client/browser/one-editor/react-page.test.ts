@@ -2,9 +2,9 @@ import { readFileSync } from "node:fs";
 import { createElement } from "react";
 import { renderToString } from "react-dom/server";
 import { expect, it, vi } from "vitest";
-import { modulesOf } from "../../docs/page-modules.ts";
+import { modulesOf } from "../../../docs/page-modules.ts";
 
-const PAGE = new URL("../../../docs/start/platforms/react.md", import.meta.url);
+const PAGE = new URL("../../../../docs/start/platforms/react.md", import.meta.url);
 const { write } = modulesOf([]);
 
 it("on a server, the snippet of the React page asks nobody and claims nothing about the lock", async () => {

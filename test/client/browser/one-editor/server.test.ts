@@ -1,11 +1,11 @@
 import type { Hono } from "hono";
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
-import { startGateway } from "../../../packages/dev/gateway/index.ts";
-import { createClient } from "../../../packages/sdk/client/index.ts";
+import { startGateway } from "../../../../packages/dev/gateway/index.ts";
+import { createClient } from "../../../../packages/sdk/client/index.ts";
 
 // Runs the examples/one-editor server in-process so tests can delay a database response.
 
-const SERVER = new URL("../../../examples/one-editor/server/app.ts", import.meta.url).pathname;
+const SERVER = new URL("../../../../examples/one-editor/server/app.ts", import.meta.url).pathname;
 
 const stack = new AsyncDisposableStack();
 let app: Hono;

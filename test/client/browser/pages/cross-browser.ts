@@ -1,5 +1,5 @@
-import { createClient, keepInPage } from "../../../packages/sdk/client/index.ts";
-import { createLockManager } from "../../../packages/sdk/web-locks/index.ts";
+import { createClient, keepInPage } from "../../../../packages/sdk/client/index.ts";
+import { createLockManager } from "../../../../packages/sdk/web-locks/index.ts";
 
 // A page with two clients. Calls return immediately, and the test polls each lock's state.
 

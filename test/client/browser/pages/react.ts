@@ -1,7 +1,7 @@
 import { createElement, StrictMode, useState } from "react";
 import { createRoot } from "react-dom/client";
-import { createClient } from "../../../packages/sdk/client/index.ts";
-import { LocksProvider, useLock } from "../../../packages/sdk/client/react/index.ts";
+import { createClient } from "../../../../packages/sdk/client/index.ts";
+import { LocksProvider, useLock } from "../../../../packages/sdk/client/react/index.ts";
 
 // A test-controlled component that calls `useLock` in StrictMode.
 

@@ -1,14 +1,14 @@
 import { Activity, createElement, StrictMode } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
-import { createClient, keepInPage } from "../../../packages/sdk/client/index.ts";
+import { createClient, keepInPage } from "../../../../packages/sdk/client/index.ts";
 import {
   LocksProvider,
   type UseLock,
   type UseLockOptions,
   useLock,
-} from "../../../packages/sdk/client/react/index.ts";
-import { createLockManager } from "../../../packages/sdk/web-locks/index.ts";
+} from "../../../../packages/sdk/client/react/index.ts";
+import { createLockManager } from "../../../../packages/sdk/web-locks/index.ts";
 
 // A page for user "ann" that exercises every way to keep a lease.
 

@@ -1,5 +1,5 @@
-import { createClient, watchWorker } from "../../../packages/sdk/client/index.ts";
-import type { Lease } from "../../../packages/sdk/core/index.ts";
+import { createClient, watchWorker } from "../../../../packages/sdk/client/index.ts";
+import type { Lease } from "../../../../packages/sdk/core/index.ts";
 
 // A test-controlled page that acquires locks and reports their state.
 

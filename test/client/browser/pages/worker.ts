@@ -1,4 +1,4 @@
-import { createClient } from "../../../packages/sdk/client/index.ts";
+import { createClient } from "../../../../packages/sdk/client/index.ts";
 
 // A worker that holds one lock and waits for another until terminated.
 

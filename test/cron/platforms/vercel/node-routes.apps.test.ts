@@ -4,9 +4,9 @@ import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { createCron } from "../../../../packages/sdk/cron/index.ts";
 import { vercelCron, withVercelCron } from "../../../../packages/sdk/cron/platforms/index.ts";
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
-import { gate } from "../../../support/order.ts";
+import { gate } from "../../../support/event-order.ts";
 import { serve } from "../../../support/serve.ts";
-import { distantHour } from "../../../support/stalls.ts";
+import { distantHour } from "../../../support/stall-tolerance.ts";
 
 // Tests `(req, res)` routes, as in the Next.js Pages Router, Vercel's api folder, and Express.
 

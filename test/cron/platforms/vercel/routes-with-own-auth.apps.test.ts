@@ -2,8 +2,8 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { createCron } from "../../../../packages/sdk/cron/index.ts";
 import { vercelCron, withVercelCron } from "../../../../packages/sdk/cron/platforms/index.ts";
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
-import { gate } from "../../../support/order.ts";
-import { distantHour } from "../../../support/stalls.ts";
+import { gate } from "../../../support/event-order.ts";
+import { distantHour } from "../../../support/stall-tolerance.ts";
 
 // Tests routes that do their own authentication and are also called by a second scheduler.
 

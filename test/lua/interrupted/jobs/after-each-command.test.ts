@@ -1,10 +1,10 @@
 import { describe, expect, it, vi } from "vitest";
-import { restStore } from "../../../packages/sdk/core/index.ts";
-import { storeCommands } from "../../../packages/sdk/cron/index.ts";
-import { onRealEngine, TOKEN } from "../../support/fixture.ts";
-import { current, releases, type Version } from "../../support/releases.ts";
-import { beginAsk, JOB_COMMANDS, newTasks, type StoppedCommand, TASK_COMMANDS } from "./asks.ts";
-import { completes, leavesNothingBroken, nameOf } from "./points.ts";
+import { restStore } from "../../../../packages/sdk/core/index.ts";
+import { storeCommands } from "../../../../packages/sdk/cron/index.ts";
+import { onRealEngine, TOKEN } from "../../../support/fixture.ts";
+import { current, releases, type Version } from "../../../support/mixed-versions.ts";
+import { completes, leavesNothingBroken, nameOf } from "./interruptions.ts";
+import { beginAsk, JOB_COMMANDS, newTasks, type StoppedCommand, TASK_COMMANDS } from "./requests.ts";
 
 // Some tests stop a script at twenty points, and send a dozen requests after each.
 vi.setConfig({ testTimeout: 60_000 });

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { allJobs, cronClient } from "../../cron/client.ts";
-import { onRealEngine } from "../../support/fixture.ts";
-import { MOST_CALLS } from "./points.ts";
+import { allJobs, cronClient } from "../../../cron/client.ts";
+import { onRealEngine } from "../../../support/fixture.ts";
+import { MOST_CALLS } from "./interruptions.ts";
 
 const HOUR_MS = 3_600_000;
 

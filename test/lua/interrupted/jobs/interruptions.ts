@@ -1,7 +1,7 @@
 import { expect } from "vitest";
-import type { CronCommands, Task } from "../../../packages/sdk/cron/index.ts";
-import type { Fixture } from "../../support/fixture.ts";
-import { beginAsk, finishAsk, OCCURRENCE, type StoppedCommand } from "./asks.ts";
+import type { CronCommands, Task } from "../../../../packages/sdk/cron/index.ts";
+import type { Fixture } from "../../../support/fixture.ts";
+import { beginAsk, finishAsk, OCCURRENCE, type StoppedCommand } from "./requests.ts";
 
 /** The command limit per script, regardless of data size. */
 export const MOST_CALLS = 60;

@@ -1,13 +1,13 @@
 import { describe, expect, it, vi } from "vitest";
-import type { Script } from "../../../packages/sdk/core/index.ts";
+import type { Script } from "../../../../packages/sdk/core/index.ts";
 import {
   acquireAndBeginJobScript,
   finishAndReleaseJobScript,
   withdrawJobStartScript,
-} from "../../../packages/sdk/cron/commands/scripts.generated.ts";
-import type { Run } from "../../../packages/sdk/cron/index.ts";
-import { BEGIN, cronClient, fails, running } from "../../cron/client.ts";
-import { onRealEngine } from "../../support/fixture.ts";
+} from "../../../../packages/sdk/cron/commands/scripts.generated.ts";
+import type { Run } from "../../../../packages/sdk/cron/index.ts";
+import { BEGIN, cronClient, fails, running } from "../../../cron/client.ts";
+import { onRealEngine } from "../../../support/fixture.ts";
 
 const occurrence = "first";
 const describeRun = ({ attempt, interrupted }: Run) => ({ attempt, interrupted });

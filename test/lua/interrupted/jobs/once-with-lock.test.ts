@@ -1,14 +1,14 @@
 import { describe, expect, it, vi } from "vitest";
-import type { Script } from "../../../packages/sdk/core/index.ts";
-import type { OnceRun } from "../../../packages/sdk/cron/index.ts";
+import type { Script } from "../../../../packages/sdk/core/index.ts";
+import type { OnceRun } from "../../../../packages/sdk/cron/index.ts";
 import {
   acquireAndBeginScript,
   finishAndReleaseScript,
   forgetScript,
   withdrawStartScript,
-} from "../../../packages/sdk/once/commands/scripts.generated.ts";
-import { cronClient, fails, running } from "../../cron/client.ts";
-import { onRealEngine } from "../../support/fixture.ts";
+} from "../../../../packages/sdk/once/commands/scripts.generated.ts";
+import { cronClient, fails, running } from "../../../cron/client.ts";
+import { onRealEngine } from "../../../support/fixture.ts";
 
 const describeRun = ({ attempt, interrupted }: OnceRun) => ({ attempt, interrupted });
 

@@ -1,5 +1,5 @@
-import type { BeginAsk, CronCommands, FinishAsk, Task } from "../../../packages/sdk/cron/index.ts";
-import type { Fixture } from "../../support/fixture.ts";
+import type { BeginAsk, CronCommands, FinishAsk, Task } from "../../../../packages/sdk/cron/index.ts";
+import type { Fixture } from "../../../support/fixture.ts";
 
 export const OCCURRENCE = "a";
 const LIMITS = { lockAtMostForMs: 60_000, keepForMs: 600_000 };

@@ -1,6 +1,6 @@
 import type { Random } from "../../../../packages/dev/testing/simulation/index.ts";
 import type { CronRunOptions } from "../../../../packages/sdk/cron/index.ts";
-import { MINUTE_MS, type Scene, sleep } from "../scene.ts";
+import { MINUTE_MS, type Scene, sleep } from "../fixture.ts";
 import { DELAY_MS, type Period, type Subject, type Trouble } from "./model.ts";
 
 const TTL_MS = 4 * MINUTE_MS;

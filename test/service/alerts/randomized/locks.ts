@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import type { Random } from "../../../../packages/dev/testing/simulation/index.ts";
 import { hasCode } from "../../../../packages/sdk/core/errors.ts";
-import { MINUTE_MS, type Scene, sleep } from "../scene.ts";
+import { MINUTE_MS, type Scene, sleep } from "../fixture.ts";
 import { DELAY_MS, HELD_MS, type Period, type Subject, WAITED_MS } from "./model.ts";
 
 export type Kind = "mutex" | "semaphore" | "readwrite";

@@ -1,4 +1,4 @@
-import { MINUTE_MS } from "../scene.ts";
+import { MINUTE_MS } from "../fixture.ts";
 
 // Models the alerts expected by an observer of every run, hold, and wait, based on docs/guides/service/operations.md.
 // Shares no code with the service.

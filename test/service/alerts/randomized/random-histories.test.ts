@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { createRandom, type Random } from "../../../../packages/dev/testing/simulation/index.ts";
 import type { Alert } from "../../../../packages/service/server/alerts/alert.ts";
 import { onEveryEngine } from "../../../support/fixture.ts";
-import { MINUTE_MS, type Scene, sleep, startScene, WEBHOOK } from "../scene.ts";
+import { MINUTE_MS, type Scene, sleep, startScene, WEBHOOK } from "../fixture.ts";
 import { playOverlappingJob, playScheduledJob, playSerialJob } from "./jobs.ts";
 import { playLock } from "./locks.ts";
 import { findFaults, HELD_MS, type Received, type Subject, WAITED_MS } from "./model.ts";

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { OPERATOR, SOON, test } from "../scene.ts";
+import { OPERATOR, SOON, test } from "../fixture.ts";
 
 const VIEWS = ["#/", "#/locks/look%3A1", "#/overview", "#/keys", "#/audit"];
 

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { OPERATOR, SOON, test } from "../scene.ts";
+import { OPERATOR, SOON, test } from "../fixture.ts";
 
 // Signing in, and what each kind of key can use.
 

@@ -1,6 +1,6 @@
 import { expect } from "vitest";
-import { untilWithinOneHour } from "../../../support/stalls.ts";
-import { type Scene, SOON, test } from "../scene.ts";
+import { untilWithinOneHour } from "../../../support/stall-tolerance.ts";
+import { type Scene, SOON, test } from "../fixture.ts";
 
 const HOUR = 3_600_000;
 const HOSTILE = "<img src=x onerror=alert(5)>\u202egnp\n    at nightly (job.ts:1:2)";

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { SOON, test } from "../scene.ts";
+import { SOON, test } from "../fixture.ts";
 
 const MANY = 5000;
 const AT_ONCE = 100;

@@ -1,6 +1,6 @@
 import { expect } from "vitest";
-import { STUCK, showNight } from "../night.ts";
-import { SOON, test } from "../scene.ts";
+import { SOON, test } from "../fixture.ts";
+import { STUCK, showNight } from "../incident.ts";
 
 const WIDTHS = [1440, 1024, 390];
 

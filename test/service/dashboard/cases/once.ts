@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import { idempotent, onceKeyOfRequest } from "../../../../packages/sdk/http/index.ts";
 import { createOnce } from "../../../../packages/sdk/once/index.ts";
-import { SOON, test } from "../scene.ts";
+import { SOON, test } from "../fixture.ts";
 
 // Finding out why a webhook or request was skipped, and allowing it to run again.
 

@@ -3,7 +3,7 @@ import { Hono } from "hono";
 import { proxy as forward } from "hono/proxy";
 import { expect } from "vitest";
 import { serve } from "../../../support/serve.ts";
-import { test } from "../scene.ts";
+import { test } from "../fixture.ts";
 
 // Tests the dashboard behind proxies and in browsers that translate pages.
 

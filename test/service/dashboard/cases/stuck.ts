@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { SOON, test } from "../scene.ts";
+import { SOON, test } from "../fixture.ts";
 
 // What an operator sees first after an alert, and the possible actions.
 

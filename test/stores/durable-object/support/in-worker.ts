@@ -4,8 +4,8 @@ import {
   durableObjectStore,
   type HoldfastBinding,
 } from "../../../../packages/sdk/stores/durable-object/index.ts";
-import { type Hold, hold } from "./hold.ts";
 import { callEach } from "./module-scope.ts";
+import { type Hold, hold } from "./observed-lease.ts";
 
 export type InWorker = ReturnType<typeof inWorker>;
 

@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import { createDatabase } from "../../../../packages/sdk/stores/memory/database/database.ts";
 import { storeOver } from "../../../../packages/sdk/stores/memory/memory-store.ts";
-import { NAMESPACE, type Side, type Sides, subscribingSide } from "../../memory/differential/sides.ts";
+import { NAMESPACE, type Side, type Sides, subscribingSide } from "../../memory/differential/store-pair.ts";
 import { marks } from "./binding.ts";
 import { objectStore, START_MS, watch } from "./object.ts";
 import type { Runtime } from "./runtime.ts";

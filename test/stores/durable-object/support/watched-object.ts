@@ -5,8 +5,8 @@ import { StoredDatabase } from "../../../../packages/sdk/stores/durable-object/s
 import { ensureSweep } from "../../../../packages/sdk/stores/durable-object/storage/sweep.ts";
 import { commandStore } from "../../../../packages/sdk/stores/memory/client/command-store.ts";
 import { execute } from "../../../../packages/sdk/stores/memory/commands.ts";
-import { fill, fillFinished } from "./fill.ts";
-import { type Call, MARK, WATCH_URL } from "./wire.ts";
+import { fill, fillFinished } from "./seed-data.ts";
+import { type Call, MARK, WATCH_URL } from "./worker-messages.ts";
 
 interface Cursor {
   readonly rowsRead: number;

@@ -3,7 +3,7 @@
 import unsafe from "workerd:unsafe";
 import type { HoldfastBinding } from "../../../../packages/sdk/stores/durable-object/index.ts";
 import { type InWorker, inWorker } from "./in-worker.ts";
-import { type Answer, type Call, type Fetched, WATCH_URL } from "./wire.ts";
+import { type Answer, type Call, type Fetched, WATCH_URL } from "./worker-messages.ts";
 
 export { WatchedObject } from "./watched-object.ts";
 export { Counter, WithoutFetch, WithoutSqlite } from "./wrong-classes.ts";

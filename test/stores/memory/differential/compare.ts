@@ -1,7 +1,7 @@
 import { inspect, isDeepStrictEqual } from "node:util";
 import { createRandom, type Random } from "../../../../packages/dev/testing/random.ts";
 import { HoldfastError } from "../../../../packages/sdk/core/index.ts";
-import type { Side, Sides } from "./sides.ts";
+import type { Side, Sides } from "./store-pair.ts";
 
 // A differential test that sends the same requests to the memory store and the Lua scripts on a real server, then
 // compares everything a client can observe. `differences.ts` lists the allowed differences.

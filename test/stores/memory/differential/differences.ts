@@ -15,8 +15,8 @@ import {
   listQueue,
 } from "../../../../packages/sdk/stores/memory/lock/queue.ts";
 import { Disagreement } from "./compare.ts";
-import type { LockTrial } from "./locks/trial.ts";
-import { NAMESPACE, type Sides } from "./sides.ts";
+import type { LockTrial } from "./locks/sequence-state.ts";
+import { NAMESPACE, type Sides } from "./store-pair.ts";
 
 // The allowed differences between the Lua scripts and the memory store. Everything else must match.
 
@@ -45,7 +45,7 @@ export function isTooLate(trial: LockTrial, name: string, id: string): boolean {
 
 // 2. Batches. The memory store serves all waiters that fit in one step. A script serves a limited number and leaves the
 //    rest to the next script, so it may reply before all are served. A script also removes at most 250 expired leases.
-//    No sequence has that many, so test/stopped-scripts/bounds.test.ts covers that limit.
+//    No sequence has that many, so test/lua/interrupted/command-limits.test.ts covers that limit.
 
 /** The smallest batch size, used when a script operates on two locks. */
 export const BATCH = 6;

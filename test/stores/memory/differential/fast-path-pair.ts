@@ -9,7 +9,7 @@ import {
   readFile,
 } from "../../../../scripts/lua/sources.ts";
 import { Disagreement } from "./compare.ts";
-import { type RedisSides, startSides } from "./sides.ts";
+import { type RedisSides, startSides } from "./store-pair.ts";
 
 // Runs each script on two servers, with and without its fast path. Both must issue identical commands in the same order
 // and return the same reply, so they leave the same bytes and TTLs wherever they're interrupted.

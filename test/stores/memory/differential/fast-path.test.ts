@@ -6,7 +6,7 @@ import * as ofCron from "../../../../packages/sdk/cron/commands/scripts.generate
 import * as ofOnce from "../../../../packages/sdk/once/commands/scripts.generated.ts";
 import { readFile } from "../../../../scripts/lua/sources.ts";
 import { MUTANTS } from "../../../../tools/simulation/mutants/list/index.ts";
-import { type BothWays, replaceOnce, startBothWays } from "./both-ways.ts";
+import { type BothWays, replaceOnce, startBothWays } from "./fast-path-pair.ts";
 
 // The differential test (seeds.ts) compares the fast and general paths in every state it reaches. This file adds edge
 // cases that random moves rarely hit and records that only other versions write. Each differs from a plain record in

@@ -1,7 +1,7 @@
 import { type FirstRequest, firstCommand } from "../../../../packages/sdk/first/commands/first-command.ts";
 import { firsts } from "../../../../packages/sdk/stores/memory/first.ts";
 import { agree, drawJump, drawWeighted, type Move, type Subject, sendToBoth } from "./compare.ts";
-import { NAMESPACE, type Sides } from "./sides.ts";
+import { NAMESPACE, type Sides } from "./store-pair.ts";
 
 const KEYS = ["poll", "{poll}", "a mail"];
 

@@ -5,7 +5,7 @@ import {
 } from "../../../../packages/sdk/core/commands/guard-command.ts";
 import { fences, values } from "../../../../packages/sdk/stores/memory/guard.ts";
 import { agree, drawJump, drawWeighted, type Move, type Subject, sendToBoth } from "./compare.ts";
-import type { Sides } from "./sides.ts";
+import type { Sides } from "./store-pair.ts";
 
 const KEYS = ["cart", "balance"];
 const WRITERS = ["first", "second", "third"];

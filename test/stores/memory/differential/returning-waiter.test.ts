@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { lockCommands } from "../../../../packages/sdk/core/commands/lock-scripts.ts";
 import { type Target, UNQUEUED } from "../../../../packages/sdk/core/commands/target.ts";
 import type { Reply, Store } from "../../../../packages/sdk/core/index.ts";
-import { NAMESPACE, type RedisSides, type Side, startSides } from "./sides.ts";
+import { NAMESPACE, type RedisSides, type Side, startSides } from "./store-pair.ts";
 
 const CLAIM_MS = 2000;
 const GRANTED = { status: "granted", remainingMs: 60_000 };

@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from "vitest";
-import { startBothWays } from "./both-ways.ts";
 import { compareStores } from "./compare.ts";
-import type { Sides } from "./sides.ts";
+import { startBothWays } from "./fast-path-pair.ts";
+import type { Sides } from "./store-pair.ts";
 import { SUBJECTS } from "./subjects.ts";
 
 /**

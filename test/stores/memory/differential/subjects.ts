@@ -1,8 +1,8 @@
 import type { Subject } from "./compare.ts";
 import { first } from "./first.ts";
 import { guard } from "./guard.ts";
-import { jobs, once } from "./jobs/draw.ts";
-import { locks } from "./locks/draw.ts";
+import { jobs, once } from "./jobs/generate.ts";
+import { locks } from "./locks/generate.ts";
 
 export const SUBJECTS: Readonly<Record<string, Subject<unknown>>> = {
   "mutexes and update": locks("mutex"),

@@ -3,7 +3,7 @@
 -- nothing, and the general path reuses the record and time read here.
 --
 -- Both paths must send the same commands and return the same reply
--- (test/stores/memory/differential/both-ways.ts).
+-- (test/stores/memory/differential/fast-path-pair.ts).
 local Clock = require('locks.clock')
 local Form = require('locks.delimited')
 local Holders = require('locks.holders')

@@ -1,7 +1,7 @@
 import { mutex, UNQUEUED } from "../../../../../packages/sdk/core/commands/target.ts";
 import { chooseLockName, taskLock } from "../../../../../packages/sdk/runs/commands/keys.ts";
 import type { BeginAsk } from "../../../../../packages/sdk/runs/commands/task-commands.ts";
-import { claimOf, type Delivery, describe, type Ending, type JobMove, withLease } from "./moves.ts";
+import { claimOf, type Delivery, describe, type Ending, type JobMove, withLease } from "./operations.ts";
 
 // `once` and job requests that piggyback on acquiring or releasing a lock.
 

@@ -3,9 +3,9 @@ import { DAY_MS } from "../../../../../packages/sdk/core/limits.ts";
 import type { Task } from "../../../../../packages/sdk/runs/commands/task-commands.ts";
 import { drawJump, drawWeighted, type Subject } from "../compare.ts";
 import * as carried from "./combined.ts";
-import type { Delivery, Ending, JobMove } from "./moves.ts";
-import * as moves from "./moves.ts";
-import { JOB, JobTrial } from "./trial.ts";
+import type { Delivery, Ending, JobMove } from "./operations.ts";
+import * as moves from "./operations.ts";
+import { JOB, JobTrial } from "./sequence-state.ts";
 
 const TIMES = ["2030-01-01T00:00:00.000Z", "2030-01-01T01:00:00.000Z", "2030-01-01T02:00:00.000Z"];
 const OCCURRENCES = [...TIMES, "message-1", "message-2"].map((occurrence) => ({ job: JOB, occurrence }));

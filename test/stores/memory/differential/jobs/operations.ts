@@ -2,7 +2,7 @@ import { mutex, UNQUEUED } from "../../../../../packages/sdk/core/commands/targe
 import { chooseLockName } from "../../../../../packages/sdk/runs/commands/keys.ts";
 import type { BeginAsk, FinishAsk, Task } from "../../../../../packages/sdk/runs/commands/task-commands.ts";
 import type { Move } from "../compare.ts";
-import { JOB, type JobTrial } from "./trial.ts";
+import { JOB, type JobTrial } from "./sequence-state.ts";
 
 export type JobMove = Move<JobTrial>;
 

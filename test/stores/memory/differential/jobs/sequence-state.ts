@@ -27,7 +27,7 @@ import {
   JOB_PAUSE_MS,
   SCHEDULE_SPARE_MS,
 } from "../differences.ts";
-import { NAMESPACE, type Sides } from "../sides.ts";
+import { NAMESPACE, type Sides } from "../store-pair.ts";
 
 export const JOB = "report";
 

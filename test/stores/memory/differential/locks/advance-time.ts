@@ -1,6 +1,6 @@
 import { BATCH, findUnclearWaiter, firstLiveWaiter, RESIZE_PAUSE_MS } from "../differences.ts";
-import type { LockMove } from "./moves.ts";
-import { type LockTrial, NAMES } from "./trial.ts";
+import type { LockMove } from "./operations.ts";
+import { type LockTrial, NAMES } from "./sequence-state.ts";
 
 /** Advances the clock. `differences.ts` explains the steps before and after. */
 export function passTime(ms: number): LockMove {

@@ -9,8 +9,8 @@ import {
 } from "../../../../../packages/sdk/core/commands/target.ts";
 import { DAY_MS, READ_WRITE_CAPACITY } from "../../../../../packages/sdk/core/limits.ts";
 import { drawWeighted } from "../compare.ts";
-import type { Attempt } from "./moves.ts";
-import { NAMES } from "./trial.ts";
+import type { Attempt } from "./operations.ts";
+import { NAMES } from "./sequence-state.ts";
 import type { DrawnWrite } from "./update.ts";
 
 export const CHANNELS = ["wake:1", "wake:2", "wake:3", "wake:4"];

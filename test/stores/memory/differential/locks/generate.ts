@@ -2,11 +2,11 @@ import type { Random } from "../../../../../packages/dev/testing/random.ts";
 import { latchChannel } from "../../../../../packages/sdk/core/commands/channels.ts";
 import type { LockKind } from "../../../../../packages/sdk/core/commands/target.ts";
 import { drawJump, drawWeighted, type Subject } from "../compare.ts";
+import { passTime, withPause } from "./advance-time.ts";
 import { Callers, CHANNELS } from "./callers.ts";
-import type { Attempt, LockMove } from "./moves.ts";
-import * as moves from "./moves.ts";
-import { passTime, withPause } from "./pass-time.ts";
-import { LockTrial, NAMES, type RareState } from "./trial.ts";
+import type { Attempt, LockMove } from "./operations.ts";
+import * as moves from "./operations.ts";
+import { LockTrial, NAMES, type RareState } from "./sequence-state.ts";
 import { acquireAndRead, writeAndRelease } from "./update.ts";
 
 type Kind = LockKind | "latch";

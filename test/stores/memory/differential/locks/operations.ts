@@ -7,7 +7,7 @@ import { hashAttempt } from "../../../../../packages/sdk/stores/memory/lock/insp
 import type { Request } from "../../../../../packages/sdk/stores/memory/lock/lock.ts";
 import type { Move } from "../compare.ts";
 import { isTooLate, returnsToEmptyQueue } from "../differences.ts";
-import type { LockTrial } from "./trial.ts";
+import type { LockTrial } from "./sequence-state.ts";
 
 export type LockMove = Move<LockTrial>;
 

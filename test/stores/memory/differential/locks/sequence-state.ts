@@ -14,7 +14,7 @@ import {
   forgetOnServer,
   isComparedMessage,
 } from "../differences.ts";
-import { NAMESPACE, type Side, type Sides } from "../sides.ts";
+import { NAMESPACE, type Side, type Sides } from "../store-pair.ts";
 
 export const NAMES = ["a", "b"];
 

@@ -3,7 +3,7 @@ import type { AcquireMode } from "../../../../../packages/sdk/core/commands/leas
 import type { ValueFound } from "../../../../../packages/sdk/core/commands/value-commands.ts";
 import { values } from "../../../../../packages/sdk/stores/memory/guard.ts";
 import { agree } from "../compare.ts";
-import { type Attempt, acquire, acquireRequest, type LockMove, request } from "./moves.ts";
+import { type Attempt, acquire, acquireRequest, type LockMove, request } from "./operations.ts";
 
 /** An update uses its lock name as the key. */
 export function acquireAndRead(attempt: Attempt, mode: AcquireMode, maxWaiters: number): LockMove {
