@@ -23,7 +23,7 @@ const TESTS = [
   "test/core/kinds/kind-mismatch.test.ts",
   "test/core/kinds/semaphore.test.ts",
   "test/stores/store-contract.timed.test.ts",
-  "test/core/waiting/order.test.ts",
+  "test/core/waiting/unfair-acquire.test.ts",
 ];
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));

@@ -3,7 +3,7 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 /** Files that take a large share of their group's running time. */
 const LONG = [
   "test/client/browser/page-renewal.test.ts",
-  "test/core/waiting/dead-with-holder.test.ts",
+  "test/core/waiting/crashed-holder-and-waiters.test.ts",
   "test/docs/snippets.tools.test.ts",
   "test/package/install/install-methods.test.ts",
   "test/package/install/workspace.test.ts",

@@ -22,7 +22,7 @@ it("Vitest runs every test file in the group that its suffix or folder selects",
   const found = await vitest.globTestSpecifications().finally(() => vitest.close());
   const actual = found.map(({ moduleId, project }) => `${toPosix(relative(".", moduleId))}: ${project.name}`);
   const expected = files.flatMap((file) => expectedGroups(file).map((group) => `${file}: ${group}`));
-  expect(files).toContain("test/tooling/groups.test.ts");
+  expect(files).toContain("test/tooling/groups.quick.test.ts");
   expect(actual.sort()).toEqual(expected.sort());
 });
 
