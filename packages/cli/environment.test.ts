@@ -30,13 +30,13 @@ async function read(bytes: string | Uint8Array, names: readonly string[] = [URL,
 
 const utf16 = (text: string) => Buffer.from(text, "utf16le");
 
-it("a file has a connection under the names without REST only if the address is for HTTP", async () => {
+it("an env file's UPSTASH_REDIS_URL is accepted if it's an https: URL, but not a rediss: URL", async () => {
   const lines = (address: string) => `UPSTASH_REDIS_URL=${address}\nUPSTASH_REDIS_TOKEN=s3cret\n`;
   expect(await read(lines(url), ["UPSTASH_REDIS_URL"])).toEqual([url]);
   await expect(read(lines("rediss://eu1.upstash.io"))).rejects.toThrow("contains no connection settings");
 });
 
-describe("a connection file accepts the same variable names as the SDK", () => {
+describe("database variable names in an env file", () => {
   async function databaseIn(text: string) {
     const file = join(folder, "names.env");
     await writeFile(file, text);
@@ -56,49 +56,49 @@ describe("a connection file accepts the same variable names as the SDK", () => {
   ];
   const stems = ["UPSTASH_REDIS_REST", "UPSTASH_REDIS", ...prefixes.map((prefix) => `${prefix}KV_REST_API`)];
 
-  it.each(stems)("%s_URL", async (stem) => {
+  it.each(stems)("the CLI and the SDK both accept %s_URL and its token variable", async (stem) => {
     const variables = { [`${stem}_URL`]: url, [`${stem}_TOKEN`]: "s3cret" };
     expect(findDatabase(variables)).toMatchObject({ url, token: "s3cret" });
     const lines = `${stem}_URL="${url}/"\nexport ${stem}_TOKEN=s3cret\n${stem}_READ_ONLY_TOKEN=other\n`;
     expect(await databaseIn(lines)).toEqual([url, "s3cret"]);
   });
 
-  it("reports a malformed line with the name as it was written", async () => {
+  it("the error for a malformed line shows the variable name as it was written", async () => {
     await expect(databaseIn(`my-shop_KV_REST_API_URL ${url}\n`)).rejects.toThrow(
       "as my-shop_KV_REST_API_URL=",
     );
   });
 
-  it("validates a prefixed database only if it's the one in use", async () => {
+  it("prefixed variables are validated only if their database is the one in use", async () => {
     const other = "shop_KV_REST_API_URL=https://other.example\nshop_KV_REST_API_TOKEN=token;\n";
     expect(await databaseIn(LINES + other)).toEqual([url, "s3cret"]);
     await expect(databaseIn(other)).rejects.toThrow('shop_KV_REST_API_TOKEN contains ";"');
   });
 });
 
-describe("a connection file can have different formats", () => {
+describe("env file formats", () => {
   const windows = LINES.replaceAll("\n", "\r\n");
   it.each<[string, string | Buffer]>([
-    ["plain", LINES],
-    ["UTF-8 with a byte-order mark and CRLF, by Notepad", `\u{feff}${windows}`],
-    ["UTF-16, by PowerShell 5", utf16(`\u{feff}${windows}`)],
-    ["UTF-16 with the other byte order", utf16(`\u{feff}${windows}`).swap16()],
-    ["UTF-16 without a mark", utf16(windows)],
-    ["with the line ends of an old Mac", LINES.replaceAll("\n", "\r")],
-    ["with a comment in Latin-1", Buffer.from(`# für alle\n${LINES}`, "latin1")],
-    ["for a shell", `export ${URL}='${url}'\nexport ${TOKEN}="s3cret"  # keep it\n`],
-    ["with extra blanks and a slash", ` ${URL} = ${url}/ \n${TOKEN}=s3cret\u{a0}\n`],
-    ["with the quotes of a word processor", `${URL}=“${url}”\n${TOKEN}=„s3cret“\n`],
-    ["with invisible characters from a web page", `${URL}=${url}\u{200b}\n${TOKEN}=\u{2060}s3cret\n`],
-  ])("%s", async (_how, bytes) => {
+    ["plain UTF-8", LINES],
+    ["UTF-8 with a byte-order mark and CRLF, as written by Notepad", `\u{feff}${windows}`],
+    ["UTF-16, as written by PowerShell 5", utf16(`\u{feff}${windows}`)],
+    ["big-endian UTF-16", utf16(`\u{feff}${windows}`).swap16()],
+    ["UTF-16 without a byte-order mark", utf16(windows)],
+    ["CR line endings", LINES.replaceAll("\n", "\r")],
+    ["a Latin-1 comment", Buffer.from(`# für alle\n${LINES}`, "latin1")],
+    ["shell syntax with export and quotes", `export ${URL}='${url}'\nexport ${TOKEN}="s3cret"  # keep it\n`],
+    ["extra whitespace and a trailing slash", ` ${URL} = ${url}/ \n${TOKEN}=s3cret\u{a0}\n`],
+    ["curly quotes from a word processor", `${URL}=“${url}”\n${TOKEN}=„s3cret“\n`],
+    ["invisible characters copied from a web page", `${URL}=${url}\u{200b}\n${TOKEN}=\u{2060}s3cret\n`],
+  ])("reads the URL and token from a file that uses %s", async (_how, bytes) => {
     expect(await read(bytes)).toEqual([url, "s3cret"]);
   });
 });
 
 it.each([
-  ["the quotes that docker --env-file keeps", `"${url}"`, `'s3cret'`],
-  ["the carriage returns of `. ./.env`", `${url}/\r`, "s3cret\r"],
-])("variables can contain %s", (_what, address, token) => {
+  ["the quotes left by docker --env-file", `"${url}"`, `'s3cret'`],
+  ["the carriage returns left by `. ./.env`", `${url}/\r`, "s3cret\r"],
+])("environment variables are stripped of %s", (_what, address, token) => {
   vi.stubEnv(URL, address);
   vi.stubEnv(TOKEN, token);
   const env = environment(undefined);
@@ -107,36 +107,36 @@ it.each([
 
 it.each([
   ["an indented comment", "  # shared with the blog"],
-  ["a line of blanks", "   "],
+  ["a whitespace-only line", "   "],
   ["a bare word", "production"],
   ["an empty setting", "OTHER="],
-])("the line after %s is read", async (_what, line) => {
+])("a variable in an env file is still read if it follows %s", async (_what, line) => {
   expect(await read(`${LINES}${line}\nHOLDFAST_NAMESPACE=shop\n`, ["HOLDFAST_NAMESPACE"])).toEqual(["shop"]);
 });
 
-it("a variable is recognized after the byte-order mark of its file", () => {
+it("an environment variable is recognized even if its name starts with a byte-order mark", () => {
   vi.stubEnv(`\u{feff}${URL}`, url);
   vi.stubEnv(TOKEN, "s3cret");
   expect(environment(undefined)[URL]).toBe(url);
 });
 
 it.each([
-  ["no setting of Holdfast", "DATABASE_URL=x\n", /contains no connection.* UPSTASH_REDIS_REST_URL=https/],
-  ["a line of a batch file", `set ${URL}=${url}\n`, /line 1 of .* Write it as UPSTASH_REDIS_REST_URL=…/],
-  ["a line of PowerShell", `\n$env:${TOKEN} = "s3cret"\n`, /line 2 of .* UPSTASH_REDIS_REST_TOKEN=…/],
+  ["no Holdfast settings", "DATABASE_URL=x\n", /contains no connection.* UPSTASH_REDIS_REST_URL=https/],
+  ["Windows batch syntax", `set ${URL}=${url}\n`, /line 1 of .* Write it as UPSTASH_REDIS_REST_URL=…/],
+  ["PowerShell syntax", `\n$env:${TOKEN} = "s3cret"\n`, /line 2 of .* UPSTASH_REDIS_REST_TOKEN=…/],
   ["an unclosed quote", `${URL}="${url}\n${TOKEN}="s3cret\n`, /line 1 of /],
   ["two settings on one line", `${LINES}A=1 HOLDFAST_NAMESPACE=shop\n`, /line 4 of .* HOLDFAST_NAMESPACE=…/],
-  ["a lowercase namespace", `${LINES}holdfast_namespace=shop\n`, /line 4 of .* HOLDFAST_NAMESPACE=…/],
-  ["a namespace as a property", `${LINES}env.HOLDFAST_NAMESPACE=shop\n`, /line 4 of .* HOLDFAST_NAMESPACE=…/],
-  ["a namespace without =", `${LINES}HOLDFAST_NAMESPACE shop\n`, /line 4 of .* HOLDFAST_NAMESPACE=…/],
-  ["a namespace inside an open quote", `${LINES}NOTE="a\nHOLDFAST_NAMESPACE=shop\nB=b"\n`, /line 5 of /],
+  ["a lowercase variable name", `${LINES}holdfast_namespace=shop\n`, /line 4 of .* HOLDFAST_NAMESPACE=…/],
+  ["a variable name prefixed with env.", `${LINES}env.HOLDFAST_NAMESPACE=shop\n`, /line 4 of .* HOLDFAST_NAMESPACE=…/],
+  ["a setting without =", `${LINES}HOLDFAST_NAMESPACE shop\n`, /line 4 of .* HOLDFAST_NAMESPACE=…/],
+  ["a setting inside a multiline quoted value", `${LINES}NOTE="a\nHOLDFAST_NAMESPACE=shop\nB=b"\n`, /line 5 of /],
   [
-    "an invisible character in the middle",
+    "an invisible character inside the token",
     `${URL}=${url}\n${TOKEN}=s3c\u{ad}ret\n`,
     /TOKEN contains an invisible character \(\\u\{ad\}\)/,
   ],
   [
-    "another encoding in the middle",
+    "invalid UTF-8 inside the token",
     Buffer.from(`${URL}=${url}\n${TOKEN}=s3crét\n`, "latin1"),
     /is not valid UTF-8/,
   ],
@@ -150,8 +150,8 @@ it.each([
     "HOLDFAST_REDIS_URL=redis://:s3cret@eu1.upstash.io\n",
     /Use a URL that starts with rediss:/,
   ],
-  ["a semicolon", `${URL}=${url};\n${TOKEN}=s3cret\n`, /UPSTASH_REDIS_REST_URL contains ";"/],
-])("the error names the cause, but no secret: %s", async (_what, bytes, message) => {
+  ["a semicolon after the URL", `${URL}=${url};\n${TOKEN}=s3cret\n`, /UPSTASH_REDIS_REST_URL contains ";"/],
+])("the error explains the problem without revealing the token if the env file has %s", async (_what, bytes, message) => {
   const error = await read(bytes).catch((thrown: Error) => thrown);
   expect(error).toMatchObject({ exitCode: 78, message: expect.stringMatching(message) });
   expect(String(error)).not.toMatch(/s3c/);

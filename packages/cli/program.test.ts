@@ -24,7 +24,7 @@ async function runHoldfast(argv: readonly string[]): Promise<{ code: number; out
   }
 }
 
-describe("mistakes exit with 64, without a request", () => {
+describe("invalid command-line arguments", () => {
   it.each([
     [["lock", "", "--", "true"], /name must not be empty/],
     [["lock", "x".repeat(513), "--", "true"], /512/],
@@ -61,7 +61,7 @@ describe("mistakes exit with 64, without a request", () => {
       /--at-least .* \(at most --at-most\)/,
     ],
     [["run", "--job", "x", "--occurrence", "1", "--overlap", "maybe", "--", "true"], /skip, queue, allow/],
-  ])("%j", async (args, message) => {
+  ])("exits with code 64 and an explanation, without sending a request, for %j", async (args, message) => {
     vi.stubEnv("UPSTASH_REDIS_REST_URL", "https://x");
     vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", "token");
     const sent = vi.spyOn(globalThis, "fetch").mockRejectedValue(new Error("sent"));
@@ -73,7 +73,7 @@ describe("mistakes exit with 64, without a request", () => {
   });
 });
 
-it("--help and --version exit with 0 and write to standard output", async () => {
+it("--help and --version print to stdout and exit with code 0", async () => {
   for (const command of [["--help"], ["help", "lock"], ["run", "--help"]])
     expect(await runHoldfast(command)).toMatchObject({
       code: 0,
@@ -83,7 +83,7 @@ it("--help and --version exit with 0 and write to standard output", async () => 
   expect(await runHoldfast(["--version"])).toMatchObject({ code: 0, out: "1.2.3\n" });
 });
 
-it.each(["bash", "zsh", "fish", "powershell"])("completions for %s", async (shell) => {
+it.each(["bash", "zsh", "fish", "powershell"])("the completion command prints a completion script for %s", async (shell) => {
   const log = vi.spyOn(console, "log").mockImplementation(() => {});
   expect((await runHoldfast(["completion", shell])).code).toBe(0);
   expect(String(log.mock.calls[0])).toMatch(/holdfast complete '?--/);

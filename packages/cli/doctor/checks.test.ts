@@ -39,7 +39,7 @@ function run(check: Check, database: Database, more: Partial<Context> = {}) {
   });
 }
 
-describe("errors are classified", () => {
+describe("classifyRefusal", () => {
   it.each([
     ["NOPERM this user has no permissions to run the 'eval' command", "not-allowed"],
     ["ERR The user executing the script can't run this command or subcommand", "not-allowed"],
@@ -52,13 +52,13 @@ describe("errors are classified", () => {
     ["ERR max requests limit exceeded. Limit: 500000, Usage: 500000.", "unknown"],
     ["HTTP 403: Your database has been temporarily rate-limited", "unknown"],
     ["ERR Error running script: execution timed out", "unknown"],
-  ])("%s", (error, status) => {
+  ])("returns the right status for the server error '%s'", (error, status) => {
     expect(classifyRefusal(error)).toBe(status);
   });
 });
 
-describe("servers that the tests cannot start", () => {
-  it("for a proxy that distributes a pipeline over connections, acks are reported as useless", async () => {
+describe("doctor checks against mock servers", () => {
+  it("the replicas check warns if a proxy spreads a pipeline over several connections", async () => {
     let id = 0;
     const pool = server("another host", ([name]) => ({ result: name === "CLIENT" ? (id++ % 3) + 1 : 1 }));
     expect(await run(replicas, pool)).toMatchObject({ status: "problem", severity: "warning" });
@@ -70,12 +70,12 @@ describe("servers that the tests cannot start", () => {
     [{ error: "ERR Error running script: attempt to call a non-function object" }, "not-supported"],
     [{ result: "abc" }, "not-supported"],
     [{ error: "ERR max requests limit exceeded" }, "unknown"],
-  ])("for a server whose redis.sha1hex answers %o, it is %s", async (answer, status) => {
+  ])("if redis.sha1hex replies with %o, the hashing check reports %s", async (answer, status) => {
     const database = server("Upstash", () => answer);
     expect(await run(hashing, database)).toMatchObject({ status });
   });
 
-  it("for Upstash, which hides the eviction policy, it says where to look", async () => {
+  it("the eviction check refers the user to the console if Upstash hides the eviction policy", async () => {
     const upstash = server("Upstash", ([name]) => (name === "INFO" ? { result: "# Memory\r\n" } : undefined));
     expect(await run(eviction, upstash)).toMatchObject({
       status: "not-supported",
@@ -87,7 +87,7 @@ describe("servers that the tests cannot start", () => {
   it.each([
     ["Upstash", "warning"],
     ["this machine", "none"],
-  ])("missing key locking on %s has the severity %s", async (host, severity) => {
+  ])("missing key locking support on %s is reported with severity %s", async (host, severity) => {
     const error = "ERR Unexpected flag in script shebang: allow-key-locking";
     const finding = await run(
       keyLocking,
@@ -96,13 +96,13 @@ describe("servers that the tests cannot start", () => {
     expect(finding).toMatchObject({ status: "not-supported", severity });
   });
 
-  it("Kvrocks' refusal of key locking is no problem", async () => {
+  it("the key locking check reports not-supported with severity none if Kvrocks rejects the flag", async () => {
     const kvrocks = server("this machine", () => ({ error: "ERR Unknown flag given: allow-key-locking" }));
     expect(await run(keyLocking, kvrocks)).toMatchObject({ status: "not-supported", severity: "none" });
   });
 
   it.each([1, 9, 64, 124, 146, 255])(
-    "finds the limit of a server that stops scripts after 250 ms, with varying latency (%i)",
+    "the script limit check detects a 250 ms time limit despite varying latency (seed %i)",
     async (seed) => {
       vi.useFakeTimers({ toFake: ["performance", "setTimeout", "clearTimeout"] });
       const random = fc.sample(fc.integer({ min: 0, max: 40 }), { seed, numRuns: 100 });
@@ -133,7 +133,7 @@ describe("servers that the tests cannot start", () => {
     },
   );
 
-  it("a database in use is not blocked", async () => {
+  it("the script limit check runs no scripts on a busy database", async () => {
     const sent: string[] = [];
     const busy = server("Upstash", ([name = ""]) => {
       sent.push(name);
@@ -145,7 +145,7 @@ describe("servers that the tests cannot start", () => {
   });
 });
 
-it("an unexpected error of one check does not stop the others", async () => {
+it("doctor reports an unexpected error in one check and still runs the other checks", async () => {
   const broken: Check = { id: "broken", run: () => Promise.reject(new TypeError("oops")) };
   const works = server("this machine", () => ({ result: ["1", "2"] }));
   const { signal } = new AbortController();
@@ -160,7 +160,7 @@ it("an unexpected error of one check does not stop the others", async () => {
   ]);
 });
 
-it("all documented commands for locks are checked", () => {
+it("doctor checks every command in the documented ACL rule for locks", () => {
   const docs = readFileSync(new URL("../../../docs/guides/stores.md", import.meta.url), "utf8");
   const [, rules = ""] = /^ACL SETUSER locks on >TOKEN (.+)$/m.exec(docs) ?? [];
   const listed = [...rules.matchAll(/\+(\w+)/g)].map(([, name = ""]) => name.toUpperCase());

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { kindOfHost, redactor } from "./redact.ts";
 
-describe("texts of the server in a report", () => {
+describe("redaction of server messages in the doctor report", () => {
   const clean = redactor("rediss://al%40ice:p%40ss-word@eu1-fine-cat-30123.upstash.io:6379", "AYNgAS2553");
 
   it.each([
@@ -13,15 +13,15 @@ describe("texts of the server in a report", () => {
     ["NOSCRIPT 0123456789abcdef0123456789abcdef01234567", "NOSCRIPT …"],
     ["ERR denied script: 0123456789abcdef0123456789abcdef01234567, on @user_script:1.", "ERR denied"],
     ["line one\r\n  line two", "line one line two"],
-  ])("%s", (text, said) => {
+  ])("removes any credentials, addresses, script hashes, and line breaks from '%s'", (text, said) => {
     expect(clean(text)).toBe(said);
   });
 
-  it("a short password is not revealed by gaps within words", () => {
+  it("redacts a one-letter password only as a whole word, not inside other words", () => {
     expect(redactor("redis://:p@localhost")("NOPERM no permission for p")).toBe("NOPERM no permission for …");
   });
 
-  it("are shortened", () => {
+  it("truncates long messages to 200 characters", () => {
     expect(clean("word ".repeat(1000))).toHaveLength(200);
   });
 });
@@ -35,6 +35,6 @@ it.each([
   ["redis://redis:6379", "a private network"],
   ["https://redis.example.com", "another host"],
   ["https://upstash.io.example.com", "another host"],
-])("%s is reported as %s", (url, kind) => {
+])("kindOfHost describes %s as '%s'", (url, kind) => {
   expect(kindOfHost(url)).toBe(kind);
 });

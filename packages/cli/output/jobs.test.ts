@@ -6,7 +6,7 @@ it.each([
   ["failed", "failed"],
   ["abandoned", "abandoned"],
   ["missed", "OVERDUE"],
-] as const)("an overdue job that is %s is listed as %s, and its JSON says both", (state, shown) => {
+] as const)("an overdue job in state %s is listed as %s, and its JSON has both the state and the overdue flag", (state, shown) => {
   const job: JobStatus = {
     job: "report",
     schedule: "0 * * * *",

@@ -52,7 +52,7 @@ function slowBody(): { readonly body: RequestInit; finish(): void } {
   };
 }
 
-it("requests in progress get their responses, and new connections are refused", async () => {
+it("stop() lets in-flight requests finish and refuses new connections", async () => {
   const server = await serve();
   const { body, finish } = slowBody();
   const answer = fetch(`${server.url}/v1/locks/served/acquire`, body);
@@ -65,7 +65,7 @@ it("requests in progress get their responses, and new connections are refused", 
   await stopped;
 });
 
-it("requests that wait for a lock get an answer at once, and leave the queue", async () => {
+it("stop() responds to requests waiting for a lock with 503 and removes them from the queue", async () => {
   const server = await serve({ graceMs: 60_000 });
   const locks = beside();
   await locks.acquire("withdrawn");
@@ -78,7 +78,7 @@ it("requests that wait for a lock get an answer at once, and leave the queue", a
   expect(await locks.inspect("withdrawn")).toMatchObject({ held: true, waiting: 0 });
 });
 
-it("requests that do not end are closed after the grace period", async () => {
+it("stop() closes unfinished requests after the grace period", async () => {
   const server = await serve({ graceMs: 20 });
   const answer = fetch(`${server.url}/v1/locks/endless/acquire`, slowBody().body);
   answer.catch(() => {});
@@ -87,7 +87,7 @@ it("requests that do not end are closed after the grace period", async () => {
   await expect(answer).rejects.toThrow();
 });
 
-it("requests without a body or without Content-Length work on Node", async () => {
+it("the server accepts requests that have no body or no Content-Length", async () => {
   const server = await serve();
   const headers = { authorization: `Bearer ${KEY}` };
   const untold = new Blob(['{"waitMs":0}']).stream();
@@ -104,7 +104,7 @@ it("requests without a body or without Content-Length work on Node", async () =>
   await server.stop();
 });
 
-it("event streams end at once, since their clients reconnect", async () => {
+it("stop() ends event streams without waiting for the grace period", async () => {
   const server = await serve({ graceMs: 60_000 });
   const stream = await fetch(`${server.url}/v1/events`, { headers: { authorization: `Bearer ${KEY}` } });
   const text = stream.text();
@@ -112,7 +112,7 @@ it("event streams end at once, since their clients reconnect", async () => {
   expect(await text).toMatch(/^retry: /);
 });
 
-it("HOLDFAST_ALERTS: problems are reported even without requests", async () => {
+it("the server sends HOLDFAST_ALERTS webhooks even if it receives no requests", async () => {
   const receiver = createServer().listen(0, "127.0.0.1");
   await once(receiver, "listening");
   const reported = once(receiver, "request");

@@ -19,27 +19,27 @@ beforeAll(async () => {
 });
 afterAll(() => gateway.close());
 
-describe("does not start", () => {
+describe("startGateway", () => {
   const twice = { name: "a", token: "same", access: "full" } as const;
   test.each([
     [{ tokens: [twice, twice] }, /twice/],
     [{ tokens: "" }, /empty/],
     [{ tokens: [] }, /at least one/],
     [{ latencyMs: 10 }, /faults: true/],
-  ])("with %j", async (options, text) => {
+  ])("rejects the invalid options %j", async (options, text) => {
     await expect(startGateway({ port: 0, ...options })).rejects.toThrow(text);
   });
 });
 
-describe("answers 400", () => {
-  test("to an empty path, and to unknown formats", async () => {
+describe("gateway request validation", () => {
+  test("responds with 400 to an empty command or an unsupported response format", async () => {
     expect((await gateway.wire.ask("/")).json).toEqual({ error: "ERR empty command" });
     const resp2 = { "upstash-encoding": "base64", "upstash-response-format": "resp2" };
     for (const headers of [{ "upstash-response-format": "resp3" }, resp2])
       expect(await gateway.wire.ask("/", { body: ["PING"], headers })).toMatchObject(refused);
   });
 
-  test("to streams without a channel, or for a client that accepts none", async () => {
+  test("responds with 400 to a subscription that has no channel or doesn't accept text/event-stream", async () => {
     for (const [path, accept] of [
       ["/subscribe/", "text/event-stream"],
       ["/subscribe", "text/event-stream"],
@@ -48,11 +48,11 @@ describe("answers 400", () => {
       expect(await gateway.wire.ask(path, { body: [], headers: { accept } })).toMatchObject(refused);
   });
 
-  test("to MONITOR with a read-only token", async () => {
+  test("responds with 400 to MONITOR with a read-only token", async () => {
     expect(await gateway.wire.as("reader-token").ask("/monitor", { body: "" })).toMatchObject(refused);
   });
 
-  test("to bodies over 10 MB, with and without Content-Length", async () => {
+  test("responds with 400 to a body over 10 MB, with or without Content-Length", async () => {
     const around = JSON.stringify(["STRLEN", ""]).length;
     const body = (bytes: number) => JSON.stringify(["STRLEN", "x".repeat(bytes - around)]);
     expect(await gateway.wire.ask("/", { body: body(10_485_760) })).toMatchObject({
@@ -65,7 +65,7 @@ describe("answers 400", () => {
       expect(await gateway.wire.ask("/", { body })).toMatchObject({ status: 400, json: { error: text } });
   });
 
-  test("to invalid faults", async () => {
+  test("responds with 400 to an invalid fault sent to /admin/faults", async () => {
     const delays = ["soon", -1, 1e10].map((delayMs) => ({ action: "delay-reply", delayMs }));
     const statuses = [{ times: -1 }, { status: 42 }].map((fault) => ({ action: "status", ...fault }));
     for (const fault of [{ action: "explode" }, "{", "null", ...statuses, ...delays])
@@ -74,10 +74,10 @@ describe("answers 400", () => {
   });
 });
 
-describe("browsers", () => {
+describe("gateway CORS support", () => {
   const origin = "https://app.example";
 
-  test("may send the headers that they ask for", async () => {
+  test("a preflight response allows any origin and the requested headers", async () => {
     const { status, headers } = await gateway.wire.ask("/", {
       method: "OPTIONS",
       headers: {
@@ -92,7 +92,7 @@ describe("browsers", () => {
     expect(headers.get("access-control-allow-methods")).toContain("POST");
   });
 
-  test("can read all answers, errors included, and their sync token", async () => {
+  test("success and error responses allow any origin and expose the sync token header", async () => {
     for (const token of [TOKEN, "wrong"]) {
       const { headers } = await gateway.wire.as(token).ask("/", { body: ["PING"], headers: { origin } });
       expect(headers.get("access-control-allow-origin")).toBe("*");
@@ -101,7 +101,7 @@ describe("browsers", () => {
   });
 });
 
-test("an engine that stops ends its streams, and new ones work", async () => {
+test("restarting the Redis server ends open event streams, and clients can subscribe again", async () => {
   const { wire } = gateway;
   const stream = await openStream(wire, "/subscribe/gone");
   await stream.lines(1);
@@ -113,7 +113,7 @@ test("an engine that stops ends its streams, and new ones work", async () => {
   again.leave();
 });
 
-test("faults that are off cannot be injected, in code or with the admin token", async () => {
+test("faults can't be injected in code or over HTTP unless the faults option is enabled", async () => {
   const other = await startTestGateway({ adminToken: "admin-token" });
   expect(() => other.faults.inject({ action: "status" })).toThrow(/faults/);
   expect(() => other.faults.latency({ requestMs: 1, replyMs: 1 })).toThrow(/faults/);
@@ -122,7 +122,7 @@ test("faults that are off cannot be injected, in code or with the admin token", 
   await other.close();
 });
 
-test("closing ends requests that hang or are delayed", async () => {
+test("closing the gateway aborts hanging and delayed requests", async () => {
   const other = await startTestGateway({ faults: true });
   for (const path of ["/admin/meter", "/admin/faults", "/admin"])
     expect((await other.wire.ask(path)).status, "without an admin token").toBe(404);

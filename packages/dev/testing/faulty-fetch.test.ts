@@ -70,7 +70,7 @@ describe("faultyFetch", () => {
   it.each<[FetchFault, number]>([
     [{ action: "drop-request" }, 0],
     [{ action: "drop-reply" }, 1],
-  ])("%o fails like a broken connection", async (fault, runs) => {
+  ])("rejects with ECONNRESET once for the fault %o", async (fault, runs) => {
     network.fail(fault);
     await expect(post()).rejects.toMatchObject({ name: "TypeError", cause: { code: "ECONNRESET" } });
     expect(executed).toBe(runs);
@@ -81,7 +81,7 @@ describe("faultyFetch", () => {
   it.each([
     [false, 0],
     [true, 1],
-  ])("hangs (afterExecuting: %s) until the caller gives up", async (afterExecuting, runs) => {
+  ])("the hang fault (afterExecuting: %s) keeps the request pending until the caller aborts", async (afterExecuting, runs) => {
     network.fail({ action: "hang", afterExecuting });
     const controller = new AbortController();
     const answer = watch(post(undefined, { signal: controller.signal }));
@@ -92,14 +92,14 @@ describe("faultyFetch", () => {
     expect(answer.state).toBe("Error: enough");
   });
 
-  it("can ignore an abort", async () => {
+  it("the hang fault with ignoreAbort keeps the request pending even after an abort", async () => {
     network.fail({ action: "hang", ignoreAbort: true });
     const answer = watch(post(undefined, { signal: AbortSignal.abort() }));
     await clock.advance(1e9);
     expect(answer.state).toBe("pending");
   });
 
-  it("delays the request, which runs even if the caller has given up", async () => {
+  it("delay-request sends the request after the delay, even if the caller has aborted", async () => {
     network.fail({ action: "delay-request", delayMs: 100 });
     const controller = new AbortController();
     const answer = watch(post(undefined, { signal: controller.signal }));
@@ -114,13 +114,13 @@ describe("faultyFetch", () => {
   it.each([
     ["first", 1],
     ["second", 2],
-  ] as const)("runs twice and gives the %s answer", async (answer, count) => {
+  ] as const)("the duplicate fault sends the request twice and can return the %s response", async (answer, count) => {
     network.fail({ action: "duplicate", answer });
     expect(await (await post()).json()).toMatchObject({ result: [count, "word", null] });
     expect(executed).toBe(2);
   });
 
-  it("answers with a status, before or after executing", async () => {
+  it("the status fault returns the given HTTP error, with or without sending the request", async () => {
     network.fail({ action: "status", status: 429, headers: { "retry-after": "2" } });
     const limited = await post();
     expect([limited.status, limited.headers.get("retry-after"), executed]).toEqual([429, "2", 0]);
@@ -137,20 +137,20 @@ describe("faultyFetch", () => {
     ["huge-numbers", '{"result":[1e+300,"word",null]}'],
     ["wrong-types", '{"result":["many",0,{}]}'],
     [(body) => body.replace("result", "outcome"), '{"outcome":[1,"word",null]}'],
-  ])("damages the body: %s", async (body, text) => {
+  ])("the garbage fault corrupts the response body: %s", async (body, text) => {
     network.fail({ action: "garbage", body });
     const answer = await post();
     expect([answer.status, await answer.text(), executed]).toEqual([200, text, 1]);
   });
 
-  it("damages the body: a proxy's error page", async () => {
+  it("the garbage fault can replace the response body with an HTML page", async () => {
     network.fail({ action: "garbage", body: "html" });
     const answer = await post();
     expect(answer.headers.get("content-type")).toBe("text/html");
     await expect(answer.json()).rejects.toThrow(SyntaxError);
   });
 
-  it("affects only the selected requests, `times` times", async () => {
+  it("applies a fault only to the first `times` requests that match `when`", async () => {
     network.fail({
       action: "drop-reply",
       times: 2,
@@ -163,7 +163,7 @@ describe("faultyFetch", () => {
     expect(network.requests.map(({ faults }) => faults.length)).toEqual([0, 0, 1, 0, 1, 0]);
   });
 
-  it("applies several faults to one request, the first one closest to the client", async () => {
+  it("applies multiple faults to one request in the order they were added", async () => {
     network.fail({ action: "delay-reply", delayMs: 50 });
     network.fail({ action: "duplicate" });
     const answer = watch(post());
@@ -174,7 +174,7 @@ describe("faultyFetch", () => {
     expect(network.requests[0]?.faults).toEqual(["delay-reply", "duplicate"]);
   });
 
-  it("clear() removes faults and requests", async () => {
+  it("clear() removes pending faults and recorded requests", async () => {
     network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY });
     await expect(post()).rejects.toThrow("fetch failed");
     network.clear();
@@ -182,7 +182,7 @@ describe("faultyFetch", () => {
     expect(network.requests).toHaveLength(1);
   });
 
-  it("refuses an invalid fault", () => {
+  it("fail() throws if times or delayMs is invalid", () => {
     expect(() => network.fail({ action: "drop-reply", times: 0 })).toThrow("times");
     for (const delayMs of [Number.NaN, -1, Number.POSITIVE_INFINITY])
       expect(() => network.fail({ action: "delay-reply", delayMs })).toThrow("delayMs");
@@ -190,15 +190,15 @@ describe("faultyFetch", () => {
 });
 
 it.each([
-  ["a body array", "/", "POST", '["SET","k",5,true]', "SET k 5 true"],
-  ["a pipeline", "/pipeline", "POST", '[["GET","a"],["GET","b"]]', "GET a|GET b"],
-  ["a transaction", "/multi-exec?_token=t", "POST", '[["INCR","a"]]', "INCR a"],
-  ["a path", "/set/a%2Fb/v", "GET", "", "set a/b v"],
-  ["a path with its last argument in the body", "/set/k", "POST", '["v"]', 'set k ["v"]'],
-  ["a subscription", "/subscribe/ch", "POST", "[]", "subscribe ch"],
-  ["an empty request", "/", "GET", "", ""],
-  ["an invalid body", "/pipeline", "POST", '{"no":1}', ""],
-])("reads %s", (_what, path, method, body, commands) => {
+  ["the command in a JSON body", "/", "POST", '["SET","k",5,true]', "SET k 5 true"],
+  ["the commands in a pipeline", "/pipeline", "POST", '[["GET","a"],["GET","b"]]', "GET a|GET b"],
+  ["the commands in a transaction", "/multi-exec?_token=t", "POST", '[["INCR","a"]]', "INCR a"],
+  ["the command in a URL path", "/set/a%2Fb/v", "GET", "", "set a/b v"],
+  ["the command in a URL path, with the body as its last argument", "/set/k", "POST", '["v"]', 'set k ["v"]'],
+  ["the command in a subscription request", "/subscribe/ch", "POST", "[]", "subscribe ch"],
+  ["no commands in an empty request", "/", "GET", "", ""],
+  ["no commands in an invalid body", "/pipeline", "POST", '{"no":1}', ""],
+])("parseCommands finds %s", (_what, path, method, body, commands) => {
   const found = parseCommands(`http://db${path}`, method, body);
   expect(found.map((args) => args.join(" ")).join("|")).toBe(commands);
 });

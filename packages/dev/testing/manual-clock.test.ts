@@ -2,14 +2,14 @@ import { describe, expect, it, vi } from "vitest";
 import { manualClock } from "./manual-clock.ts";
 
 describe("manualClock", () => {
-  it("does not move until it is advanced, and then moves both clocks", async () => {
+  it("moves the monotonic and wall clocks only when advanced", async () => {
     const clock = manualClock(1_000_000);
     expect([clock.now(), clock.wall()]).toEqual([0, 1_000_000]);
     await clock.advance(1.5);
     expect([clock.now(), clock.wall()]).toEqual([1.5, 1_000_001.5]);
   });
 
-  it("fires due timers in order, each at its own time", async () => {
+  it("fires due timers in order, each at its scheduled time", async () => {
     const clock = manualClock();
     const fired: string[] = [];
     const at = (name: string) => () => void fired.push(`${name} at ${clock.now()}`);
@@ -22,7 +22,7 @@ describe("manualClock", () => {
     expect([clock.now(), clock.pendingTimers]).toEqual([20, 1]);
   });
 
-  it("fires a timer that a promise set within the same advance", async () => {
+  it("fires timers that async code schedules during the same advance() call", async () => {
     const clock = manualClock();
     const done = vi.fn();
     const sleep = (ms: number) => new Promise<void>((resolve) => void clock.setTimeout(resolve, ms));
@@ -39,7 +39,7 @@ describe("manualClock", () => {
     expect(done).toHaveBeenCalledWith(30);
   });
 
-  it("does not fire a cleared timer, even if another timer of the same time cleared it", async () => {
+  it("doesn't fire a timer that was cleared by another timer due at the same time", async () => {
     const clock = manualClock();
     const never = vi.fn();
     const first = clock.setTimeout(() => clock.clearTimeout(second), 5);
@@ -51,7 +51,7 @@ describe("manualClock", () => {
     expect(clock.pendingTimers).toBe(0);
   });
 
-  it("can change only the wall clock", async () => {
+  it("jumpWall() changes the wall clock without moving the monotonic clock or firing timers", async () => {
     const clock = manualClock(5_000);
     const never = vi.fn();
     clock.setTimeout(never, 100);
@@ -62,7 +62,7 @@ describe("manualClock", () => {
     expect(never).not.toHaveBeenCalled();
   });
 
-  it("fires no timer in freeze(), but at the next advance()", async () => {
+  it("freeze() moves time forward but defers due timers until the next advance()", async () => {
     const clock = manualClock(0);
     const fired: number[] = [];
     clock.setTimeout(() => fired.push(clock.now()), 10);
@@ -72,7 +72,7 @@ describe("manualClock", () => {
     expect(fired).toEqual([500]);
   });
 
-  it("returns reproducible bytes with a seed, and secure ones without", () => {
+  it("randomBytes() is reproducible with a seed and differs each time without a seed", () => {
     const bytes = (seed?: number) => [...manualClock(0, seed).randomBytes(16)];
     expect(bytes(7)).toEqual(bytes(7));
     expect(bytes(7)).not.toEqual(bytes(8));
@@ -82,7 +82,7 @@ describe("manualClock", () => {
     expect(many.reduce((sum, byte) => sum + byte, 0) / many.length).toBeCloseTo(127.5, -1);
   });
 
-  it("rejects invalid calls", async () => {
+  it("rejects invalid durations, concurrent advance() calls, and infinite zero-delay timer loops", async () => {
     const clock = manualClock();
     const again = () => void clock.setTimeout(again, 0);
     expect(() => clock.setTimeout(again, 2 ** 31)).toThrow("a timer cannot wait");
@@ -96,7 +96,7 @@ describe("manualClock", () => {
     await expect(clock.advance(1)).rejects.toThrow("without time passing");
   });
 
-  it("rejects with the error of a timer", async () => {
+  it("advance() rejects with the error that a timer callback throws", async () => {
     const clock = manualClock();
     clock.setTimeout(() => {
       throw new Error("from the timer");

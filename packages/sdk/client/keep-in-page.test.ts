@@ -25,7 +25,7 @@ async function held() {
 const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
 const type = () => page.dispatchEvent(new Event("keydown"));
 
-test("the lease always has seconds left, and never more than its TTL", async () => {
+test("keepInPage keeps a 15-second lease renewed with 9 to 15 seconds remaining", async () => {
   const { lease } = await held();
   keepInPage(lease);
   for (let second = 0; second < 300; second++) {
@@ -35,7 +35,7 @@ test("the lease always has seconds left, and never more than its TTL", async () 
   }
 });
 
-test("renewal and the wait for idleness end with the lease", async () => {
+test("keepInPage stops its renewal and idle timers when the lease is released", async () => {
   const { lease } = await held();
   const onIdle = vi.fn();
   keepInPage(lease, { idleMs: 60_000, onIdle });
@@ -45,7 +45,7 @@ test("renewal and the wait for idleness end with the lease", async () => {
   expect(vi.getTimerCount()).toBe(0);
 });
 
-test("an idle page saves while it holds the lock, and then lets go", async () => {
+test("keepInPage calls onIdle after idleMs without input and releases the lock when onIdle finishes", async () => {
   const { lease, isHeld } = await held();
   const onIdle = vi.fn(() => new Promise((saved) => setTimeout(saved, 5000)));
   keepInPage(lease, { idleMs: 60_000, onIdle });
@@ -60,7 +60,7 @@ test("an idle page saves while it holds the lock, and then lets go", async () =>
   expect(await isHeld()).toBe(false);
 });
 
-test("the signal tells an idle page that the lock is gone, but not while it saves", async () => {
+test("keepInPage aborts an idle lease's signal only after onIdle finishes", async () => {
   const { lease } = await held();
   keepInPage(lease, { idleMs: 60_000, onIdle: () => new Promise((saved) => setTimeout(saved, 5000)) });
   await pass(63_000);
@@ -69,7 +69,7 @@ test("the signal tells an idle page that the lock is gone, but not while it save
   expect(lease.signal.aborted).toBe(true);
 });
 
-test("a user who comes back during the save keeps the lock", async () => {
+test("keepInPage keeps the lock if the user types while onIdle is running", async () => {
   const { lease, isHeld } = await held();
   keepInPage(lease, { idleMs: 60_000, onIdle: () => new Promise((saved) => setTimeout(saved, 5000)) });
   await pass(62_000);
@@ -81,14 +81,14 @@ test("a user who comes back during the save keeps the lock", async () => {
 test.each([
   ["fails", () => Promise.reject(new Error("no network"))],
   ["hangs", () => new Promise(() => {})],
-])("a save that %s does not keep the lock", async (_, onIdle) => {
+])("keepInPage releases an idle lock even if onIdle %s", async (_, onIdle) => {
   const { lease, isHeld } = await held();
   keepInPage(lease, { idleMs: 60_000, onIdle });
   await pass(91_000);
   expect(await isHeld()).toBe(false);
 });
 
-test("refuses what cannot work", async () => {
+test("keepInPage throws for an invalid idleMs, an unknown option, or a missing lease", async () => {
   const { lease } = await held();
   expect(() => keepInPage(lease, { idleMs: 5 })).toThrow("idleMs");
   expect(() => keepInPage(lease, { idle: 60_000 } as never)).toThrow("idle");

@@ -3,7 +3,7 @@ import { createClient } from "./index.ts";
 
 const options = { url: "https://locks.example", token: "a-token-of-this-test" };
 
-test("while the service is down, calls are not retried; after a response, they are again", async () => {
+test("the client stops retrying after a call exhausts its retries, and resumes once the service responds", async () => {
   let away = true;
   let tries = 0;
   const fetch = async (url: RequestInfo | URL) => {
@@ -26,9 +26,9 @@ test("while the service is down, calls are not retried; after a response, they a
 });
 
 test.each([
-  ["fails at once", true],
-  ["is silent", false],
-])("a page whose service %s checks whether its origin is refused: %j", async (_, failsAtOnce) => {
+  ["fails immediately", true],
+  ["times out", false],
+])("when a browser request %s, the client checks for a CORS rejection: %j", async (_, failsAtOnce) => {
   vi.stubGlobal("location", { origin: "https://app.example", href: "https://app.example/" });
   onTestFinished(() => void vi.unstubAllGlobals());
   let checks = 0;

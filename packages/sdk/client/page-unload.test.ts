@@ -59,7 +59,7 @@ const clientOf = (options: object = {}) => {
 };
 const ownerOf = ({ body }: Sent) => (body as { owner?: string }).owner;
 
-it("a wait that is being sent when the client is closed rejects with that", async () => {
+it("an in-flight acquire rejects with invalid-argument when the client is closed", async () => {
   const client = clientOf();
   const taking = client.acquire("a", { ttlMs: 30_000 });
   await until(1);
@@ -67,7 +67,7 @@ it("a wait that is being sent when the client is closed rejects with that", asyn
   await expect(taking).rejects.toMatchObject({ code: "invalid-argument" });
 });
 
-it("ignores a grant that arrives later, and queues again with a new attempt", async () => {
+it("acquire discards a grant that arrives after pagehide and retries with a new attempt ID", async () => {
   const client = clientOf();
   const taking = client.acquire("a", { ttlMs: 30_000 });
   await until(1);
@@ -87,7 +87,7 @@ it("ignores a grant that arrives later, and queues again with a new attempt", as
   expect((await taking).fence).toBe(2);
 });
 
-it("a waiter sends no further request for its old queue entry", async () => {
+it("a waiter stops polling with its old attempt ID after pagehide", async () => {
   const client = clientOf();
   const taking = client.acquire("a", { waitMs: 60_000, claimMs: 100 });
   await until(1);
@@ -104,7 +104,7 @@ it("a waiter sends no further request for its old queue entry", async () => {
   await taking;
 });
 
-it("a page that has been left asks for no lock until it returns", async () => {
+it("the client holds back acquire requests after pagehide and sends them on pageshow", async () => {
   vi.useFakeTimers();
   const client = clientOf();
   const asked = () => sent.filter(({ path }) => path.endsWith("/acquire"));
@@ -122,7 +122,7 @@ it("a page that has been left asks for no lock until it returns", async () => {
   expect([(await taking).fence, (await trying)?.fence]).toEqual([2, 2]);
 });
 
-it.each(["open", "closed meanwhile"])("nor does its worker, with the page's client %s", async (state) => {
+it.each(["open", "closed meanwhile"])("a web worker holds back acquire requests from pagehide until pageshow (page's client: %s)", async (state) => {
   const client = clientOf();
   const port = watchWorker(client);
   const worker = clientOf({ releasePort: port, releaseOnPageHide: false });
@@ -148,7 +148,7 @@ it.each(["open", "closed meanwhile"])("nor does its worker, with the page's clie
   port.close();
 });
 
-it("a page that still runs three seconds after it was left asks again, without a pageshow", async () => {
+it("the client resumes acquiring if the page is still running 3 seconds after pagehide", async () => {
   vi.useFakeTimers();
   const client = clientOf();
   leaveReally();
@@ -159,7 +159,7 @@ it("a page that still runs three seconds after it was left asks again, without a
   expect((await taking).fence).toBe(1);
 });
 
-it("a call of a page that has been left ends with its signal or its waitMs", async () => {
+it("an acquire held back by pagehide rejects when its signal aborts or its waitMs elapses", async () => {
   vi.useFakeTimers();
   const client = clientOf();
   leaveReally();
@@ -179,7 +179,7 @@ it("a call of a page that has been left ends with its signal or its waitMs", asy
   expect(sent.filter(({ path }) => path.endsWith("/acquire"))).toEqual([]);
 });
 
-it("the client of a removed frame refuses a call at once, since its timers no longer run", async () => {
+it("acquire rejects immediately in a removed iframe, where timers no longer run", async () => {
   vi.useFakeTimers();
   const client = clientOf();
   leaveReally();
@@ -192,7 +192,7 @@ it("the client of a removed frame refuses a call at once, since its timers no lo
   ]);
 });
 
-it("sends each release once", async () => {
+it("the client releases a held lease with a single keepalive request on pagehide", async () => {
   const client = clientOf();
   const taking = client.acquire("a");
   await until(1);
@@ -202,7 +202,7 @@ it("sends each release once", async () => {
   expect(sent.slice(1)).toMatchObject([{ path: "/v1/leases/release", keepalive: true }]);
 });
 
-it("sends no more than a browser allows for a closing page", async () => {
+it("the requests sent on pagehide stay within the browser's 64 KiB keepalive limit", async () => {
   const client = clientOf();
   const names = Array.from({ length: 300 }, (_, i) => `${i}-${"x".repeat(400)}`);
   const taking = names.map((name) => client.tryAcquire(name));
@@ -216,7 +216,7 @@ it("sends no more than a browser allows for a closing page", async () => {
   expect(bytes).toBeLessThanOrEqual(65_536);
 });
 
-it("remembers the latest 10,000 attempts that it released", () => {
+it("the client remembers only the 10,000 most recent attempts that it released", () => {
   const attempts = createAttempts(systemClock);
   const claims = Array.from({ length: 10_001 }, (_, i) => ({ attempt: `attempt-${i}`, owner: "owner" }));
   for (const claim of claims) attempts.granted("name", claim, 1, 30_000);

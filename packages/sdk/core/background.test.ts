@@ -12,23 +12,23 @@ afterEach(() => {
   warn.mockRestore();
 });
 
-describe("in a Worker", () => {
+describe("background work in a Cloudflare Worker", () => {
   beforeEach(() => void vi.stubGlobal("WebSocketPair", class {}));
 
-  it("warns once of a missing waitUntil, however many clients the requests create", () => {
+  it("warns only once about a missing waitUntil, even if each request creates a client", () => {
     for (let request = 0; request < 3; request++)
       createBackground("createJobs", undefined)(Promise.resolve());
     expect(warn.mock.calls).toEqual([[expect.stringContaining("createJobs({ …, waitUntil })")]]);
   });
 
-  it("tells the user of a class without that option where it goes", () => {
+  it("tells Padlock users to pass waitUntil to createLocks, because Padlock has no such option", () => {
     createBackground("Padlock", undefined)(Promise.resolve());
     expect(warn.mock.calls).toEqual([
       [expect.stringMatching(/Replace Padlock's Redis client.*createLocks\({ env, waitUntil/)],
     ]);
   });
 
-  it("warns of a waitUntil that was taken from its object", () => {
+  it("warns if waitUntil was passed without being bound to its context", () => {
     class ExecutionContext {
       readonly #works: unknown[] = [];
       waitUntil(work: unknown) {
@@ -39,7 +39,7 @@ describe("in a Worker", () => {
     expect(warn.mock.calls).toEqual([[expect.stringContaining("(work) => ctx.waitUntil(work)")]]);
   });
 
-  it("gives waitUntil work that never rejects, and says nothing", async () => {
+  it("passes waitUntil a promise that resolves even if the work fails, and logs no warning", async () => {
     const waitUntil = vi.fn();
     createBackground("createLocks", waitUntil)(Promise.reject(new Error("no answer")));
     await expect(waitUntil.mock.calls[0]?.[0]).resolves.toBeUndefined();
@@ -47,13 +47,13 @@ describe("in a Worker", () => {
   });
 });
 
-it("says nothing in a process that goes on", () => {
+it("background work logs no waitUntil warning in a long-running process", () => {
   createBackground("createLocks", undefined)(Promise.resolve());
   expect(warn).not.toHaveBeenCalled();
 });
 
 it.each(["@vercel/request-context", "@next/request-context"])(
-  "finds each request's waitUntil in %s",
+  "background work uses the current request's waitUntil from %s",
   (name) => {
     const requests = [{ waitUntil: vi.fn() }, { waitUntil: vi.fn() }];
     const background = createBackground("createLocks", undefined);
@@ -65,18 +65,18 @@ it.each(["@vercel/request-context", "@next/request-context"])(
   },
 );
 
-it("finds the waitUntil of Supabase", () => {
+it("background work uses EdgeRuntime.waitUntil on Supabase", () => {
   const EdgeRuntime = { waitUntil: vi.fn() };
   vi.stubGlobal("EdgeRuntime", EdgeRuntime);
   createBackground("createLocks", undefined)(Promise.resolve());
   expect(EdgeRuntime.waitUntil.mock.contexts).toEqual([EdgeRuntime]);
 });
 
-describe("on Netlify, whose functions run on Lambda", () => {
+describe("background work in Netlify Functions, which run on AWS Lambda", () => {
   beforeEach(() => void vi.stubEnv("AWS_LAMBDA_FUNCTION_NAME", "pay"));
   afterEach(() => void vi.unstubAllEnvs());
 
-  it("finds each request's waitUntil, and does not warn of a freeze", () => {
+  it("uses the current request's waitUntil and logs no warning", () => {
     const requests = [{ waitUntil: vi.fn() }, { waitUntil: vi.fn() }];
     const background = createBackground("createOnNetlify", undefined);
     for (const context of requests) {
@@ -87,7 +87,7 @@ describe("on Netlify, whose functions run on Lambda", () => {
     expect(warn).not.toHaveBeenCalled();
   });
 
-  it("warns in a handler of Lambda's form, which has no context", () => {
+  it("warns that Lambda will freeze the work if a Lambda-style handler has no Netlify context", () => {
     vi.stubGlobal("Netlify", { context: null });
     createBackground("createInOldForm", undefined)(Promise.resolve());
     expect(warn.mock.calls).toEqual([[expect.stringContaining("Lambda freezes that work")]]);

@@ -11,7 +11,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-it("no time passes if a test replaces only the date", () => {
+it("elapsedMs ignores a time jump if a test mocks only Date", () => {
   const before = instant(systemClock);
   vi.useFakeTimers({ toFake: ["Date"] });
   vi.setSystemTime(Date.now() + MONTH_MS);
@@ -22,14 +22,14 @@ it("no time passes if a test replaces only the date", () => {
   expect(elapsedMs(systemClock, before)).toBeLessThan(MONTH_MS / 2);
 });
 
-it("time passes for leases if a test replaces all clocks", () => {
+it("elapsedMs follows the mocked time if a test fakes all clocks", () => {
   vi.useFakeTimers();
   const before = instant(systemClock);
   vi.setSystemTime(Date.now() + MONTH_MS);
   expect(elapsedMs(systemClock, before)).toBe(MONTH_MS);
 });
 
-it("no timer is negative, or longer than platforms support", () => {
+it("foregroundTimer rounds delays up and clamps them to the range that setTimeout supports", () => {
   const setTimer = vi.fn();
   const clock = { ...systemClock, setTimeout: (_: () => void, ms: number) => setTimer(ms) };
   for (const ms of [-5, 0.2, Number.POSITIVE_INFINITY]) foregroundTimer(clock, () => {}, ms);

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { LockCommands } from "./commands/lock-commands.ts";
 import { createLocks, createLocksOver } from "./create-locks.ts";
 
-it("a store that throws is treated like one that rejects: its error is the caller's", async () => {
+it("lock calls reject with the store's own error, whether the store throws or rejects", async () => {
   const error = new Error("of the store");
   const throws = () => {
     throw error;
@@ -14,7 +14,7 @@ it("a store that throws is treated like one that rejects: its error is the calle
   }
 });
 
-it("a part of a connection that is not a function is refused", () => {
+it("createLocksOver throws if subscribe or revocable isn't a function", () => {
   for (const part of ["subscribe", "revocable"])
     expect(() => createLocksOver({ commands: {} as LockCommands, [part]: "x" })).toThrow(
       `${part} must be a function`,

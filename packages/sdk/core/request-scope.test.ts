@@ -27,7 +27,7 @@ function inWorkerd(): (request: number) => void {
   };
 }
 
-it("gives each request of a Worker its own value, also if requests alternate", () => {
+it("perRequest gives each Worker request its own value, even if requests interleave", () => {
   const go = inWorkerd();
   const own = perRequest(() => ({}));
   const values = [0, 1, 2].map((request) => {
@@ -41,7 +41,7 @@ it("gives each request of a Worker its own value, also if requests alternate", (
   }
 });
 
-it("drops the values of old requests", () => {
+it("perRequest discards the values of old requests", () => {
   const go = inWorkerd();
   const own = perRequest(() => ({}));
   const first = own();

@@ -4,7 +4,7 @@ import { ADMIN, onEveryEngine } from "./engines.ts";
 
 const SET = ["SET", "key", "value"];
 
-onEveryEngine("faults", (server) => {
+onEveryEngine("gateway fault injection", (server) => {
   const faults = () => server.gateway.faults;
   const stored = () => server.gateway.command("GET", "key");
   const set = (signal?: AbortSignal) => server.wire.ask("/", { body: SET, ...(signal && { signal }) });
@@ -21,14 +21,14 @@ onEveryEngine("faults", (server) => {
 
   it.each([
     ["drop-reply runs the command and", { action: "drop-reply" }, "value"],
-    ["drop-request runs nothing and", { action: "drop-request" }, null],
+    ["drop-request skips the command and", { action: "drop-request" }, null],
   ] as const)("%s breaks the connection", async (_, fault, value) => {
     faults().inject(fault);
     await expect(set()).rejects.toThrow("fetch failed");
     expect(await stored()).toBe(value);
   });
 
-  it("delay-request waits, then runs", async () => {
+  it("delay-request runs the command only after the delay", async () => {
     faults().inject({ action: "delay-request", delayMs: 1_000 });
     const started = performance.now();
     const request = set();
@@ -38,7 +38,7 @@ onEveryEngine("faults", (server) => {
     expect(performance.now() - started).toBeGreaterThanOrEqual(995);
   });
 
-  it("status answers with that status, error and headers, and runs nothing", async () => {
+  it("the status fault returns the given status, error, and headers without running the command", async () => {
     const error = "ERR max requests limit exceeded. Limit: 500000, Usage: 500000";
     faults().inject({ action: "status", status: 429, error, headers: { "Retry-After": "7" } });
     const answer = await set();
@@ -49,7 +49,7 @@ onEveryEngine("faults", (server) => {
     expect(await stored()).toBeNull();
   });
 
-  it("hang gives no answer", async () => {
+  it("the hang fault never responds and doesn't run the command", async () => {
     faults().inject({ action: "hang" });
     await expect(set(AbortSignal.timeout(300))).rejects.toThrow(/timeout/);
     expect(await stored()).toBeNull();
@@ -65,7 +65,7 @@ onEveryEngine("faults", (server) => {
     });
   });
 
-  it("cut-stream breaks an open stream and its subscription", async () => {
+  it("cut-stream disconnects an open stream and ends its subscription", async () => {
     const stream = await openStream(server.wire, "/subscribe/channel");
     await stream.lines(1);
     faults().inject({ action: "cut-stream" });
@@ -81,7 +81,7 @@ onEveryEngine("faults", (server) => {
     expect(stream.data).toEqual(["subscribe,channel,1"]);
   });
 
-  it("affect one request by default, `times` requests, or all until `clear`, as `injected` reports", async () => {
+  it("a fault affects `times` requests (1 by default) or lasts until clear(), and `injected` counts them", async () => {
     const before = faults().injected;
     faults().inject({ action: "status" });
     expect(await statuses(2)).toEqual([503, 200]);
@@ -94,7 +94,7 @@ onEveryEngine("faults", (server) => {
     expect(await statuses(1)).toEqual([200]);
   });
 
-  it("affect the requests that `when` selects by path and command", async () => {
+  it("a fault affects only the requests that `when` matches by path or command", async () => {
     faults().inject({ action: "status", when: ({ path }) => path === "/pipeline" });
     faults().inject({
       action: "status",
@@ -106,7 +106,7 @@ onEveryEngine("faults", (server) => {
     expect((await server.wire.pipeline([SET])).status).toBe(200);
   });
 
-  it("latency delays every request, every answer and every line of a stream", async () => {
+  it("latency() delays requests, responses, and stream events", async () => {
     const stream = await openStream(server.wire, "/subscribe/channel");
     await stream.lines(1);
     faults().latency({ requestMs: 60, replyMs: 90 });
@@ -120,7 +120,7 @@ onEveryEngine("faults", (server) => {
     stream.leave();
   });
 
-  it("can be injected over HTTP with the admin token, which allows nothing else", async () => {
+  it("managing faults over HTTP requires the admin token, which can't run Redis commands", async () => {
     const body = { action: "status", status: 418, times: "Infinity", command: "set" };
     for (const [wire, query] of [
       [server.wire, ""],

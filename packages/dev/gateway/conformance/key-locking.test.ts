@@ -9,15 +9,15 @@ const dynamic = (key: string) => ({
 });
 const INCR = "return redis.call('INCR', ARGV[1])";
 
-onEveryEngine("allow-key-locking", (server) => {
+onEveryEngine("the allow-key-locking script flag", (server) => {
   const evaluate = async (script: string, key: string, ...args: string[]) =>
     (await server.wire.run("EVAL", script, "1", key, ...args)).json;
 
-  describe("with every key in KEYS", () => {
+  describe("a script that declares all its keys in KEYS", () => {
     const script = flagged("return {redis.call('INCRBY', KEYS[1], 2), redis.call('GET', KEYS[2])}");
     const keysAndArgs = ["2", "count", "none"];
 
-    it("works by digest, which is that of the original script", async () => {
+    it("runs with EVALSHA using the SHA-1 of its unmodified source", async () => {
       const byDigest = async (digest: string) =>
         (await server.wire.run("EVALSHA", digest, ...keysAndArgs)).json;
       const exists = async () =>
@@ -53,25 +53,25 @@ onEveryEngine("allow-key-locking", (server) => {
         expect((await server.wire.run(...command, "1", "none")).json).toEqual({ result: null });
     });
 
-    it("does not cache a script that does not compile", async () => {
+    it("isn't cached if it doesn't compile", async () => {
       const broken = flagged("return (");
       expect((await server.wire.run("SCRIPT", "LOAD", broken)).status).toBe(400);
       expect((await server.wire.run("SCRIPT", "EXISTS", sha1(broken))).json).toEqual({ result: [0] });
     });
   });
 
-  it("refuses a key that is not in KEYS, even with the hash tag of one that is", async () => {
+  it("rejects a key that isn't in KEYS, even if it shares a hash tag with a declared key", async () => {
     expect(await evaluate(flagged(INCR), "{a}:count", "{a}:count")).toEqual({ result: 1 });
     expect(await evaluate(flagged(INCR), "{a}:count", "{a}:other")).toEqual(dynamic("{a}:other"));
     expect(await server.gateway.command("DBSIZE")).toBe(1);
   });
 
-  it("a script without the flag may compute its keys", async () => {
+  it("a script without the flag can access keys that aren't in KEYS", async () => {
     expect(await evaluate(INCR, "mine", "other")).toEqual({ result: 1 });
     expect(await evaluate(`#!lua\n${INCR}`, "mine", "other")).toEqual({ result: 2 });
   });
 
-  it("other flags keep their meaning", async () => {
+  it("can be combined with the no-writes flag, and both are enforced", async () => {
     const script = "#!lua flags=no-writes,allow-key-locking\nreturn redis.call(ARGV[1], ARGV[2])";
     expect(await evaluate(script, "mine", "GET", "mine")).toEqual({ result: null });
     expect(await evaluate(script, "mine", "GET", "other")).toEqual(dynamic("other"));
@@ -83,7 +83,7 @@ onEveryEngine("allow-key-locking", (server) => {
     "name=counter flags=allow-key-locking",
     "flags=allow-key-locking name=counter",
     "flags=no-cluster name=counter flags=allow-key-locking",
-  ])("the first line may have a name: %s", async (words) => {
+  ])("is enforced if the shebang line also has a script name: %s", async (words) => {
     const script = `#!lua ${words}\n${INCR}`;
     expect(await evaluate(script, "count", "count")).toEqual({ result: 1 });
     expect((await server.wire.run("EVALSHA", sha1(script), "1", "count", "count")).json).toEqual({
@@ -92,7 +92,7 @@ onEveryEngine("allow-key-locking", (server) => {
     expect(await evaluate(script, "count", "other")).toEqual(dynamic("other"));
   });
 
-  it("a name without the flag changes nothing either", async () => {
+  it("a named script without the flag can read undeclared keys, and its no-writes flag is enforced", async () => {
     const script = "#!lua name=reader flags=no-writes\nreturn redis.call(ARGV[1], 'other')";
     expect(await evaluate(script, "mine", "GET")).toEqual({ result: null });
     expect(await evaluate(script, "mine", "INCR")).toEqual({
@@ -103,11 +103,11 @@ onEveryEngine("allow-key-locking", (server) => {
   it.each([
     ["colour=red flags=allow-key-locking", /colour=red/],
     ["flags=allow-key-locking,no-such-flag", /Unexpected flag in script shebang: no-such-flag/],
-  ])("the engine refuses unknown words: %s", async (words, text) => {
+  ])("an unknown option or flag in the shebang line is rejected: %s", async (words, text) => {
     expect(await evaluate(`#!lua ${words}\nreturn 1`, "")).toEqual({ error: expect.stringMatching(text) });
   });
 
-  it("otherwise behaves as without the flag", async () => {
+  it("doesn't change error replies, line numbers, CRLF handling, or Lua helper functions", async () => {
     await server.gateway.command("SET", "text", "value");
     const wrongType = { error: expect.stringMatching(/^WRONGTYPE /) };
     expect(await evaluate(flagged("return redis.call('LPUSH', KEYS[1], 'x')"), "text")).toEqual(wrongType);
@@ -135,7 +135,7 @@ onEveryEngine("allow-key-locking", (server) => {
     "redis.call('XADD', KEYS[1], '*', 'a', 'b') return redis.call('XREAD', 'COUNT', 1, 'STREAMS', KEYS[1], '0')",
     "redis.call('RPUSH', KEYS[1], '2', '1') return redis.call('SORT', KEYS[1], 'LIMIT', 0, 1)",
     "redis.call('SET', KEYS[1], 'v') return redis.call('OBJECT', 'ENCODING', KEYS[1])",
-  ])("allows %s", async (body) => {
+  ])("allows a script that uses only declared keys: %s", async (body) => {
     expect(await evaluate(flagged(body), "lock")).toHaveProperty("result");
   });
 
@@ -159,13 +159,13 @@ onEveryEngine("allow-key-locking", (server) => {
     "'RANDOMKEY'",
     "'FLUSHALL'",
     "'FLUSHDB'",
-  ])("refuses redis.call(%s)", async (call) => {
+  ])("rejects a call that could access undeclared keys: redis.call(%s)", async (call) => {
     await server.gateway.command("SET", "outside", "1");
     expect(await evaluate(flagged(`return redis.call(${call})`), "lock")).toEqual(other);
     expect(await server.gateway.command("KEYS", "*"), "nothing was written").toEqual(["outside"]);
   });
 
-  it("a refusal is a value for redis.pcall, and can be caught by Lua's pcall", async () => {
+  it("an undeclared key error is returned by redis.pcall and can be caught with Lua's pcall", async () => {
     expect(await evaluate(flagged("return redis.pcall('SET', 'other', '1')"), "lock")).toEqual(other);
     const caught =
       "local ok = pcall(redis.call, 'SET', 'other', 1) return {ok and 1 or 0, redis.call('INCR', KEYS[1])}";
@@ -198,14 +198,14 @@ onEveryEngine("allow-key-locking", (server) => {
 });
 
 onEveryEngine(
-  "strict key locking",
+  "a gateway with strictKeyLocking: true",
   (server) => {
     it.each([
       ["a plain script", INCR],
-      ["a script with an empty line of flags", `#!lua\n${INCR}`],
+      ["a script with a shebang but no flags", `#!lua\n${INCR}`],
       ["a script with other flags", `#!lua flags=no-cluster\n${INCR}`],
-      ["a script with the flag", flagged(INCR)],
-    ])("limits %s to its KEYS, also by its digest", async (_, script) => {
+      ["a script with allow-key-locking", flagged(INCR)],
+    ])("restricts %s to the keys in KEYS, with both EVAL and EVALSHA", async (_, script) => {
       expect((await server.wire.run("SCRIPT", "LOAD", script)).json).toEqual({ result: sha1(script) });
       for (const [command, sent] of [
         ["EVAL", script],
@@ -220,17 +220,17 @@ onEveryEngine(
       expect(await server.gateway.command("DBSIZE")).toBe(1);
     });
 
-    it("refuses FLUSHDB in a script, but not as a command", async () => {
+    it("rejects FLUSHDB inside a script but allows it as a standalone command", async () => {
       expect((await server.wire.run("EVAL", "return redis.call('FLUSHDB')", "0")).status).toBe(400);
       expect((await server.wire.run("FLUSHDB")).json).toEqual({ result: "OK" });
     });
 
-    it("errors have the line numbers of the original script", async () => {
+    it("reports script errors with the line numbers of the original source", async () => {
       const { json } = await server.wire.run("EVAL", "local a = 1\nerror('here')", "0");
       expect(json).toEqual({ error: expect.stringMatching(/user_script:2: here/) });
     });
 
-    it("works together with stop-script", async () => {
+    it("still supports the stop-script fault", async () => {
       server.gateway.faults.inject({ action: "stop-script", afterCalls: 1 });
       const script = "redis.call('INCR', KEYS[1]) return redis.call('INCR', KEYS[1])";
       expect((await server.wire.run("EVAL", script, "1", "count")).json).toEqual({
@@ -243,20 +243,20 @@ onEveryEngine(
 );
 
 onEveryEngine(
-  "declaredKeysOnly: false",
+  "a gateway with declaredKeysOnly: false",
   (server) => {
     const evaluate = async (script: string, key: string, built: string) =>
       (await server.wire.run("EVAL", script, "1", key, built)).json;
 
     it.each([
-      ["shares the hash tag of one that is", "{queue}:wait", "{queue}:active", true],
-      ["has the whole name of one as its hash tag", "queue", "{queue}:active", true],
-      ["has its hash tag in the middle", "a{queue}", "b{queue}c{other}", true],
-      ["has another hash tag", "{queue}:wait", "{other}:active", false],
-      ["has no hash tag", "{queue}:wait", "queue", false],
-      ["has an empty hash tag", "{}:wait", "{}:active", false],
-      ["has the tag in its second braces", "{queue}:wait", "{other}:{queue}", false],
-    ])("a key that is not in KEYS and %s", async (_, named, built, allowed) => {
+      ["allows an undeclared key that shares a declared key's hash tag", "{queue}:wait", "{queue}:active", true],
+      ["allows an undeclared key whose hash tag is a declared key's full name", "queue", "{queue}:active", true],
+      ["allows an undeclared key with a matching hash tag in the middle", "a{queue}", "b{queue}c{other}", true],
+      ["rejects an undeclared key with a different hash tag", "{queue}:wait", "{other}:active", false],
+      ["rejects an undeclared key with no hash tag", "{queue}:wait", "queue", false],
+      ["rejects an undeclared key with an empty hash tag", "{}:wait", "{}:active", false],
+      ["rejects an undeclared key that matches only in its second pair of braces", "{queue}:wait", "{other}:{queue}", false],
+    ])("%s", async (_, named, built, allowed) => {
       expect(await evaluate(flagged(INCR), named, built)).toEqual(allowed ? { result: 1 } : dynamic(built));
       expect(await server.gateway.command("DBSIZE")).toBe(allowed ? 1 : 0);
     });

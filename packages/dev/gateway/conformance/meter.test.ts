@@ -4,18 +4,18 @@ import { onEveryEngine, redisClient } from "./engines.ts";
 
 const SCRIPT = "redis.call('TIME') redis.call('GET', KEYS[1]) return redis.call('SET', KEYS[1], ARGV[1])";
 
-onEveryEngine("meter", (server) => {
+onEveryEngine("the gateway's usage meter", (server) => {
   const read = () => server.gateway.meter.read();
   const billed = async (): Promise<number> => (await read()).billedCommands;
 
   beforeEach(() => server.gateway.meter.reset());
 
-  it("starts at zero, and reading costs nothing", async () => {
+  it("starts at zero and doesn't count reads of the meter itself", async () => {
     const nothing = { requests: 0, commands: 0, billedCommands: 0, bytesIn: 0, bytesOut: 0 };
     for (let i = 0; i < 3; i++) expect(await read()).toEqual(nothing);
   });
 
-  it("one SET is one request, one command, one billed", async () => {
+  it("counts a SET as one request, one command, and one billed command, and records its bytes", async () => {
     const body = JSON.stringify(["SET", "key", "größer"]);
     const { text } = await server.wire.ask("/", { body });
     expect(await read()).toEqual({
@@ -30,7 +30,7 @@ onEveryEngine("meter", (server) => {
   it.each([
     ["plain", SCRIPT],
     ["allow-key-locking", `#!lua flags=allow-key-locking\n${SCRIPT}`],
-  ])("bills 4 for a %s script with TIME, GET and SET, and 2 for a transaction", async (_, script) => {
+  ])("bills 4 commands for a %s script that makes 3 calls, and 2 extra for a transaction", async (_, script) => {
     const keysAndArgs = ["1", "key", "value"];
     const { json } = await server.wire.run("SCRIPT", "LOAD", script);
     const byDigest = ["EVALSHA", (json as { result: string }).result, ...keysAndArgs];
@@ -47,16 +47,16 @@ onEveryEngine("meter", (server) => {
   });
 
   it.each([
-    ["a failed call in redis.pcall like any other", 2, ["EVAL", "redis.pcall('INCR', KEYS[1])", "1", "text"]],
-    ["SCRIPT FLUSH as 1 on every engine", 1, ["SCRIPT", "FLUSH"]],
-    ["nothing for a refused command", 0, ["SELECT", "1"]],
+    ["a failed redis.pcall like a successful call", 2, ["EVAL", "redis.pcall('INCR', KEYS[1])", "1", "text"]],
+    ["SCRIPT FLUSH as one command", 1, ["SCRIPT", "FLUSH"]],
+    ["nothing for a command that the gateway rejects", 0, ["SELECT", "1"]],
   ])("bills %s", async (_, count, command) => {
     await server.gateway.command("SET", "text", "value");
     await server.wire.run(...command);
     expect(await read()).toMatchObject({ requests: 1, billedCommands: count });
   });
 
-  it("nothing is lost or counted twice under concurrency", async () => {
+  it("counts each concurrent request exactly once", async () => {
     const redis = redisClient(server, { enableAutoPipelining: false });
     await Promise.all(
       Array.from({ length: 60 }, (_, i) => (i % 6 === 0 ? read() : redis.eval(SCRIPT, ["key"], [`${i}`]))),
@@ -64,14 +64,14 @@ onEveryEngine("meter", (server) => {
     expect(await read()).toMatchObject({ requests: 50, commands: 50, billedCommands: 200 });
   });
 
-  it("direct commands and the gateway's own commands are not billed", async () => {
+  it("doesn't bill gateway.command() calls or the gateway's internal commands", async () => {
     await server.gateway.command("SET", "key", "value");
     await server.gateway.command("EVAL", SCRIPT, 1, "key", "value");
     await read();
     expect(await billed()).toBe(0);
   });
 
-  it("bills the commands that ran despite a fault", async () => {
+  it("bills only the commands that actually ran when a fault is injected", async () => {
     for (const [action, count] of [
       ["drop-request", 0],
       ["duplicate", 2],
@@ -83,7 +83,7 @@ onEveryEngine("meter", (server) => {
     }
   });
 
-  it("a stream counts as one request, and its lines as bytes sent", async () => {
+  it("counts an event stream as one request and its events as bytes sent", async () => {
     const stream = await openStream(server.wire, "/subscribe/channel");
     await stream.lines(1);
     expect(await read()).toMatchObject({
@@ -101,7 +101,7 @@ onEveryEngine("meter", (server) => {
     expect(await billed()).toBe(2);
   });
 
-  it("can be read over HTTP with the admin token only", async () => {
+  it("can be read and reset over HTTP, and reading requires the admin token", async () => {
     await server.wire.run("SET", "key", "value");
     const { admin } = server;
     expect((await admin.ask("/admin/meter")).json).toMatchObject({ requests: 1, billedCommands: 1 });

@@ -5,14 +5,14 @@ import { onEveryEngine } from "./engines.ts";
 const hex = (bytes: Uint8Array | string): string => Buffer.from(bytes).toString("hex");
 const SET = ["SET", "key", "value"];
 
-onEveryEngine("REST requests", (server) => {
+onEveryEngine("gateway REST request handling", (server) => {
   /** Returns the stored bytes as hex. */
   const stored = async (key: string): Promise<string> => {
     const { json } = await server.wire.run64("GET", key);
     return Buffer.from((json as { result: string }).result, "base64").toString("hex");
   };
 
-  it("accept the token as a bearer header or as _token in the query", async () => {
+  it("accepts the token in a Bearer header or a _token query parameter", async () => {
     expect((await server.wire.run("PING")).json).toEqual({ result: "PONG" });
     const nameless = server.wire.as(undefined);
     expect((await nameless.ask(`/?_token=${TOKEN}`, { body: ["PING"] })).json).toEqual({ result: "PONG" });
@@ -23,20 +23,20 @@ onEveryEngine("REST requests", (server) => {
     ["no token", undefined, "/set/key/value"],
     ["a wrong token", "wrong", "/set/key/value"],
     ["a prefix of the token", TOKEN.slice(0, -1), "/set/key/value"],
-    ["another scheme", undefined, "/ping", { headers: { authorization: `Basic ${TOKEN}` } }],
+    ["Basic authentication", undefined, "/ping", { headers: { authorization: `Basic ${TOKEN}` } }],
     ["an empty token in the query", undefined, "/ping?_token="],
     ["a wrong token in the query", undefined, "/ping?_token=wrong"],
-    ["a wrong token, whatever the body", "wrong", "/pipeline", { body: "x".repeat(2_000_000) }],
-    ["a wrong token, whatever the path", "wrong", "/%E0%A4%A"],
+    ["a wrong token with a 2 MB body", "wrong", "/pipeline", { body: "x".repeat(2_000_000) }],
+    ["a wrong token with a malformed path", "wrong", "/%E0%A4%A"],
     ["a wrong token for a stream", "wrong", "/subscribe/c", { headers: { accept: "text/event-stream" } }],
-  ])("are answered with 401 and JSON for %s, and run nothing", async (_, token, path, ask) => {
+  ])("responds with a 401 JSON error and runs no command for %s", async (_, token, path, ask) => {
     const answer = await server.wire.as(token).ask(path, ask);
     expect(answer).toMatchObject({ status: 401, json: { error: "Unauthorized" } });
     expect(answer.headers.get("content-type")).toMatch(/^application\/json/);
     expect(await server.gateway.command("DBSIZE")).toBe(0);
   });
 
-  it("can be GET, POST, PUT, and HEAD, which is GET without a body", async () => {
+  it("accepts GET, POST, PUT, and HEAD, which runs the command but returns no body", async () => {
     expect((await server.wire.ask("/set/key/value")).json).toEqual({ result: "OK" });
     for (const method of ["PUT", "POST"])
       expect((await server.wire.ask("/", { method, body: ["GET", "key"] })).json).toEqual({
@@ -47,7 +47,7 @@ onEveryEngine("REST requests", (server) => {
     expect(await server.gateway.command("GET", "key")).toBe("head");
   });
 
-  it.each(["DELETE", "PATCH"])("are answered with 405 for %s, and run nothing", async (method) => {
+  it.each(["DELETE", "PATCH"])("responds to %s with 405 and runs no command", async (method) => {
     for (const path of ["/set/key/value", "/", "/pipeline", "/subscribe/channel"])
       expect(await server.wire.ask(path, { method }), path).toMatchObject({
         status: 405,
@@ -58,15 +58,15 @@ onEveryEngine("REST requests", (server) => {
 
   const everyByte = Uint8Array.from({ length: 256 }, (_, i) => i);
   it.each<[string, string, string, string | Uint8Array, Ask?]>([
-    ["decoded segments", "/set/a%2Fb%20c/v%C3%A9%3F", "a/b c", "vé?"],
-    ["plus signs and dots", "/set/a+b/..x..", "a+b", "..x.."],
-    ["bytes that are not UTF-8", "/set/key/%FF%00%FE", "key", Uint8Array.of(255, 0, 254)],
-    ["the raw body as the last argument", "/set/key", "key", everyByte, { body: everyByte }],
-    ["JSON unchanged", "/set/key", "key", '["a", 1]\n', { body: '["a", 1]\n' }],
-    ["only the segments without a body", "/set/key/value", "key", "value", { method: "POST" }],
-    ["the query after the body", "/set/key?_token=ignored&EX=100&NX", "key", "value", { body: "value" }],
-    ["the decoded query", "/mset?key=1&a%20b=f%3D", "a b", "f="],
-  ])("in the path pass %s", async (_, path, key, value, ask) => {
+    ["decodes percent-encoded segments", "/set/a%2Fb%20c/v%C3%A9%3F", "a/b c", "vé?"],
+    ["keeps plus signs and dots", "/set/a+b/..x..", "a+b", "..x.."],
+    ["keeps bytes that aren't valid UTF-8", "/set/key/%FF%00%FE", "key", Uint8Array.of(255, 0, 254)],
+    ["uses the raw body as the last argument", "/set/key", "key", everyByte, { body: everyByte }],
+    ["passes a JSON body unchanged", "/set/key", "key", '["a", 1]\n', { body: '["a", 1]\n' }],
+    ["adds no argument for a POST without a body", "/set/key/value", "key", "value", { method: "POST" }],
+    ["appends query parameters after the body", "/set/key?_token=ignored&EX=100&NX", "key", "value", { body: "value" }],
+    ["decodes query parameters", "/mset?key=1&a%20b=f%3D", "a b", "f="],
+  ])("for a command in the URL path, %s", async (_, path, key, value, ask) => {
     expect((await server.wire.ask(path, ask)).json).toEqual({ result: "OK" });
     expect(await stored(key)).toBe(hex(value));
     expect(await server.gateway.command("TTL", key)).toBe(path.includes("EX=100") ? 100 : -1);
@@ -79,7 +79,7 @@ onEveryEngine("REST requests", (server) => {
     ['"quote \\" and \\\\ and \\n and \\u0000"', 'quote " and \\ and \n and \u0000'],
     ['"\ufeffmark"', "\ufeffmark"],
     ['""', ""],
-  ])("pass the argument %s", async (json, text = json) => {
+  ])("passes the JSON argument %s to Redis without altering its value", async (json, text = json) => {
     await server.wire.ask("/", { body: `["SET","one",${json}]` });
     await server.wire.pipeline(`[["SET","two",${json}]]`);
     await server.wire.multiExec(`[["MSET","three",${json},"four",1.50]]`);
@@ -100,7 +100,7 @@ onEveryEngine("REST requests", (server) => {
     ["/pipeline", badBatches],
     ["/multi-exec", badBatches],
     ["/set/key/%zz", [""]],
-  ])("to %s with a malformed body or path are answered with 400, and run nothing", async (path, bodies) => {
+  ])("responds with 400 and runs no command if a request to %s has a malformed body or path", async (path, bodies) => {
     for (const body of bodies) {
       const { status, json } = await server.wire.ask(path, { method: "POST", body });
       expect([status, json], JSON.stringify(body)).toStrictEqual([400, { error: expect.any(String) }]);
@@ -108,14 +108,14 @@ onEveryEngine("REST requests", (server) => {
     expect(await server.gateway.command("EXISTS", "key")).toBe(0);
   });
 
-  describe("with commands that need a connection of their own", () => {
+  describe("commands that need a dedicated connection", () => {
     const commands =
       "SELECT 1|MULTI|EXEC|DISCARD|WATCH key|UNWATCH|SUBSCRIBE channel|PSUBSCRIBE pattern*|SSUBSCRIBE channel|" +
       "UNSUBSCRIBE|MONITOR|CLIENT REPLY OFF|client reply skip|CLIENT TRACKING ON|CLIENT PAUSE 60000|HELLO 3|" +
       "RESET|QUIT|AUTH password|SYNC|SHUTDOWN NOSAVE|DEBUG SLEEP 0|" +
       "BLPOP list 0|brpop list 5|BLMOVE list other LEFT RIGHT 0|BZPOPMIN set 0|XREAD BLOCK 0 STREAMS stream $";
 
-    it.each(commands.split("|"))("refuse %s, and do not change the shared connection", async (command) => {
+    it.each(commands.split("|"))("rejects %s and leaves the shared connection usable", async (command) => {
       const signal = AbortSignal.timeout(3_000);
       const refused = await server.wire.ask("/", { body: command.split(" "), signal });
       expect(refused).toMatchObject({
@@ -126,13 +126,13 @@ onEveryEngine("REST requests", (server) => {
       expect(await server.gateway.command("GET", "key")).toBe("value");
     });
 
-    it("run XREAD without BLOCK, even for a stream named block", async () => {
+    it("allows XREAD without BLOCK, even for a stream named 'block'", async () => {
       await server.wire.run("XADD", "block", "1-1", "field", "value");
       const { json } = await server.wire.run("XREAD", "COUNT", "10", "STREAMS", "block", "0");
       expect(json).toEqual({ result: [["block", [["1-1", ["field", "value"]]]]] });
     });
 
-    it("run WAIT on its own connection, so that it does not delay other requests", async () => {
+    it("runs WAIT without delaying other requests", async () => {
       const waiting = server.wire.pipeline([SET, ["WAIT", "1", "2000"]]);
       let waited = false;
       void waiting.then(() => {

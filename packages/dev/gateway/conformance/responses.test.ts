@@ -16,9 +16,9 @@ const encoded = (result: unknown): unknown =>
 const lua = (source: string) => ["EVAL", source, "0"];
 
 onEveryEngine(
-  "REST responses",
+  "gateway REST responses",
   (server) => {
-    it("have JSON, its content type and a new sync token with every status", async () => {
+    it("every response has a JSON body, a JSON content type, and a unique sync token, even for errors", async () => {
       const answers: Answer[] = await Promise.all([
         server.wire.run("PING"),
         server.wire.run("NO-SUCH-COMMAND"),
@@ -64,7 +64,7 @@ onEveryEngine(
       [lua("return {redis.status_reply('OK'), 'OK', {'OK'}}"), ["OK", "OK", ["OK"]]],
       ["ECHO ?>?>".split(" "), "?>?>"],
       ["ECHO ".split(" "), ""],
-    ])("to %j have the type as in RESP2, and can have strings in base64", async (command, result) => {
+    ])("the result of %j keeps its RESP2 type, with strings base64-encoded on request", async (command, result) => {
       await server.wire.pipeline([
         ["SET", "text", "12"],
         ["ZADD", "scores", "99.5", "a", "1e20", "b"],
@@ -75,14 +75,14 @@ onEveryEngine(
       expect((await server.wire.run64(...command)).json).toEqual({ result: encoded(result) });
     });
 
-    it("never encode an OK that is the whole result, since clients do not decode it", async () => {
+    it("a top-level OK result is never base64-encoded, because clients don't decode it", async () => {
       expect((await server.wire.run64(...SET)).json).toEqual({ result: "OK" });
       const items = [{ result: "OK" }, { result: encoded("value") }];
       expect((await server.wire.pipeline([SET, ["GET", "key"]], BASE64)).json).toEqual(items);
       expect((await server.wire.multiExec([SET, ["GET", "key"]], BASE64)).json).toEqual(items);
     });
 
-    it("have integers as JSON numbers, exact to 64 bits", async () => {
+    it("64-bit integers are returned as JSON numbers without losing precision", async () => {
       const bits = ["BITFIELD", "bits", "SET", "i64", "0", "-9223372036854775808", "GET", "i64", "0"];
       expect((await server.wire.run(...bits)).text).toBe('{"result":[0,-9223372036854775808]}');
       expect((await server.wire.run("INCRBY", "big", "9223372036854775807")).text).toBe(
@@ -90,12 +90,12 @@ onEveryEngine(
       );
     });
 
-    it("without base64 have U+FFFD for invalid bytes", async () => {
+    it("invalid UTF-8 bytes are replaced with U+FFFD if base64 isn't requested", async () => {
       await server.wire.ask("/set/key", { body: Uint8Array.of(0x61, 0xff, 0xc3, 0xa9) });
       expect((await server.wire.run("GET", "key")).json).toEqual({ result: "a\ufffdé" });
     });
 
-    it("can be the bytes that a TCP client would read", async () => {
+    it("the body is raw RESP2 if the request has Upstash-Response-Format: resp2", async () => {
       const resp2 = async (path: string, body: unknown): Promise<string> =>
         (await server.wire.fetch(path, { body, headers: { "Upstash-Response-Format": "resp2" } })).text();
       expect(await resp2("/", ["SET", "key", "é"])).toBe("+OK\r\n");
@@ -116,7 +116,7 @@ onEveryEngine(
       [["evalsha_ro", "0".repeat(40), "0"], NO_SCRIPT],
       [["NO-SUCH-COMMAND", "x"], expect.stringMatching(/^ERR unknown command 'NO-SUCH-COMMAND'/)],
       [["WATCH", "key"], expect.stringMatching(/^ERR Command is not available/)],
-    ])("to %j have the server's text as the error, and the other commands run", async (command, error) => {
+    ])("the failing command %j returns its error message and doesn't stop the rest of a pipeline", async (command, error) => {
       await server.wire.run(...SET);
       const { status, json } = await server.wire.run(...command);
       expect([status, json]).toStrictEqual([400, { error }]);
@@ -128,7 +128,7 @@ onEveryEngine(
       ]);
     });
 
-    it("do not fail the next request if they are sent before the body was read", async () => {
+    it("an error response sent before the request body is read doesn't break the next request", async () => {
       // After a connection failure, clients resend everything up to five times.
       const large = { body: ["ECHO", "x".repeat(2 ** 21)] };
       for (let i = 0; i < 10; i++) {
@@ -143,8 +143,8 @@ onEveryEngine(
   { maxRequestBytes: 2 ** 20 },
 );
 
-onEveryEngine("REST transactions", (server) => {
-  it("answer one result per command, which is the error if it fails while it runs", async () => {
+onEveryEngine("a gateway transaction (/multi-exec)", (server) => {
+  it("returns one result per command, with an error for each command that fails at run time", async () => {
     const commands = [
       SET,
       ["INCR", "key"],
@@ -163,7 +163,7 @@ onEveryEngine("REST transactions", (server) => {
     ]);
   });
 
-  it("run no command of another request in between", async () => {
+  it("isn't interleaved with commands from concurrent requests", async () => {
     const writers = Array.from({ length: 40 }, (_, i) =>
       server.wire.multiExec([
         ["SET", "key", `${i}`],
@@ -183,7 +183,7 @@ onEveryEngine("REST transactions", (server) => {
     [["NO-SUCH-COMMAND", "x"], /^ERR unknown command/],
     [["GET"], /^ERR wrong number of arguments/],
     [["WATCH", "key"], /^ERR Command is not available/],
-  ])("with %j, which cannot be queued, answer 400 and run nothing", async (command, text) => {
+  ])("fails with 400 and runs nothing if it contains %j, which can't be queued", async (command, text) => {
     for (let i = 0; i < 5; i++) {
       const { status, json } = await server.wire.multiExec([SET, command, ["SET", "other", "value"]]);
       expect([status, json]).toStrictEqual([400, { error: expect.stringMatching(text) }]);

@@ -2,11 +2,11 @@ import { expect, it } from "vitest";
 import { openStream } from "../test-client.ts";
 import { onEveryEngine } from "./engines.ts";
 
-onEveryEngine("REST event streams", (server) => {
+onEveryEngine("a gateway event stream", (server) => {
   const publish = (channel: string, message: string): Promise<unknown> =>
     server.gateway.command("PUBLISH", channel, message);
 
-  it("deliver messages published after the headers", async () => {
+  it("delivers a message published immediately after the response headers arrive", async () => {
     for (let i = 0; i < 20; i++) {
       const stream = await openStream(server.wire, `/subscribe/channel-${i}`);
       expect(await publish(`channel-${i}`, "at once")).toBe(1);
@@ -15,7 +15,7 @@ onEveryEngine("REST event streams", (server) => {
     }
   });
 
-  it("have exact lines, with a blank line after each event and unchanged payloads", async () => {
+  it("sends each event as a data line and a blank line, with the payload unchanged", async () => {
     const stream = await openStream(server.wire, "/subscribe/channel", {
       headers: { "Upstash-Encoding": "base64" },
     });
@@ -28,13 +28,13 @@ onEveryEngine("REST event streams", (server) => {
     stream.leave();
   });
 
-  it("are not opened by a HEAD request", async () => {
+  it("isn't left open by a HEAD request", async () => {
     const signal = AbortSignal.timeout(3_000);
     await (await server.wire.fetch("/subscribe/channel", { method: "HEAD", signal })).text();
     await expect.poll(() => publish("channel", "x"), { timeout: 2_000, interval: 20 }).toBe(0);
   });
 
-  it("deliver a line of almost 1 MiB unbroken", async () => {
+  it("delivers a message of almost 1 MiB intact", async () => {
     const stream = await openStream(server.wire, "/subscribe/channel");
     const payload = "x".repeat(2 ** 20 - 1_000);
     await publish("channel", payload);
@@ -45,14 +45,14 @@ onEveryEngine("REST event streams", (server) => {
     stream.leave();
   });
 
-  it("are broken off if the client does not read them", async () => {
+  it("is disconnected if the client doesn't read it", async () => {
     const response = await server.wire.fetch("/subscribe/channel");
     const payload = "x".repeat(2 ** 20);
     await expect.poll(() => publish("channel", payload), { timeout: 30_000, interval: 1 }).toBe(0);
     await expect(response.text()).rejects.toThrow("terminated");
   });
 
-  it("of MONITOR have OK and then every command", async () => {
+  it("sends OK and then the executed commands on /monitor", async () => {
     const stream = await openStream(server.wire, "/monitor");
     expect(await stream.lines(1)).toEqual(['"OK"']);
     await server.wire.run("GET", 'a "quoted" key');
@@ -67,7 +67,7 @@ onEveryEngine("REST event streams", (server) => {
     ["/subscribe/lock:{a}", "lock:{a}"],
     ["/subscribe/größe", "größe"],
     ["/subscribe/a%2Fb%3Fc", "a/b?c"],
-  ])("accept a channel as clients encode it: %s", async (path, channel) => {
+  ])("subscribes to the right channel for the path %s", async (path, channel) => {
     const stream = await openStream(server.wire, path);
     expect(await publish(channel, "hello")).toBe(1);
     expect(await stream.lines(2)).toEqual([`subscribe,${channel},1`, `message,${channel},hello`]);
@@ -82,12 +82,12 @@ const tokens = [
 ] as const;
 
 onEveryEngine(
-  "REST tokens",
+  "gateway access tokens",
   (server) => {
     const dashboard = () => server.wire.as("token-of-dashboard");
     const refused = { error: expect.stringMatching(/^NOPERM /) };
 
-    it("are accepted if they are configured", async () => {
+    it("only the configured tokens are accepted", async () => {
       for (const { token } of tokens)
         expect((await server.wire.as(token).run("GET", "key")).json).toEqual({ result: null });
       expect((await server.wire.run("PING")).status).toBe(401);
@@ -95,7 +95,7 @@ onEveryEngine(
 
     const writing =
       "SET key new|del key|FLUSHALL|CONFIG SET maxmemory 1|EVAL script 1 key|SCRIPT FLUSH|PUBLISH channel x|KEYS *";
-    it.each(writing.split("|"))("for reading do not allow %s", async (command) => {
+    it.each(writing.split("|"))("a read-only token can't run %s", async (command) => {
       await server.gateway.command("SET", "key", "value");
       expect(await dashboard().run(...command.split(" "))).toMatchObject({ status: 400, json: refused });
       const { json } = await dashboard().pipeline([command.split(" "), ["GET", "key"]]);
@@ -104,13 +104,13 @@ onEveryEngine(
     });
 
     it.each(["PING", "TIME", "SCRIPT EXISTS x", "EVAL_RO return{1} 0"])(
-      "for reading allow %s",
+      "a read-only token can run %s",
       async (command) => {
         expect((await dashboard().run(...command.split(" "))).status).toBe(200);
       },
     );
 
-    it("for reading can subscribe", async () => {
+    it("a read-only token can subscribe to a channel", async () => {
       const stream = await openStream(dashboard(), "/subscribe/channel");
       expect(await stream.lines(1)).toEqual(["subscribe,channel,1"]);
       stream.leave();

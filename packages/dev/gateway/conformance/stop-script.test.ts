@@ -10,7 +10,7 @@ const PUBLISHES = "redis.call('SET', KEYS[1], 'x') return redis.call('PUBLISH', 
 const PUSHES = "for i = 1, 3 do redis.call('RPUSH', KEYS[1], i) end return {'done', false, 7}";
 const DONE = { result: ["done", null, 7] };
 
-onEveryEngine("faults in scripts", (server) => {
+onEveryEngine("fault injection in Lua scripts", (server) => {
   const stop = (fault: Omit<Fault, "action"> = {}) =>
     server.gateway.faults.inject({ action: "stop-script", ...fault });
   const refusePublish = (times = 1) => server.gateway.faults.inject({ action: "refuse-publish", times });
@@ -51,7 +51,7 @@ onEveryEngine("faults in scripts", (server) => {
     expect(await byDigest()).toEqual(DONE);
   });
 
-  it("afterCalls: Infinity counts the calls and changes nothing", async () => {
+  it("stop-script with afterCalls: Infinity counts the script's calls without stopping it", async () => {
     const before = server.gateway.faults.injected;
     stop({ afterCalls: Number.POSITIVE_INFINITY });
     expect((await run(PUSHES)).json).toEqual(DONE);
@@ -61,7 +61,7 @@ onEveryEngine("faults in scripts", (server) => {
     expect(server.gateway.faults.injected).toBe(before);
   });
 
-  it("waits for as many scripts as `times` says that `when` selects, and affects no other commands", async () => {
+  it("stop-script stops only the first `times` scripts that match `when`, and no other commands", async () => {
     const before = server.gateway.faults.injected;
     stop({ times: 2, when: ({ commands }) => commands[0]?.includes("mine") === true });
     expect((await run(PUSHES, "other")).status).toBe(200);
@@ -70,7 +70,7 @@ onEveryEngine("faults in scripts", (server) => {
     expect(server.gateway.faults.injected - before).toBe(2);
   });
 
-  it("stops one script of a pipeline or transaction, runs the others in order, and bills all calls", async () => {
+  it("stop-script stops one script in a pipeline or transaction, and the rest still run and are billed", async () => {
     const commands = [
       ["RPUSH", "list", "first"],
       ["EVAL", PUSHES, "1", "list"],
@@ -93,7 +93,7 @@ onEveryEngine("faults in scripts", (server) => {
     ["redis.pcall", "redis.pcall('RPUSH', KEYS[1], 'x')"],
     ["_G.pcall", "_G.pcall(_G.redis.call, 'RPUSH', KEYS[1], 'x')"],
     ["a coroutine", "coroutine.resume(coroutine.create(redis.call), 'RPUSH', KEYS[1], 'x')"],
-  ])("a stop cannot be caught by %s", async (_, call) => {
+  ])("a script can't catch the stop-script error with %s", async (_, call) => {
     stop({ afterCalls: 2 });
     expect((await run(`${call} ${call} ${call} ${call} return 'survived'`)).json).toEqual({
       error: TIMED_OUT,
@@ -102,15 +102,15 @@ onEveryEngine("faults in scripts", (server) => {
     expect(server.gateway.faults.lastScript).toEqual({ calls: 2, stopped: true });
   });
 
-  it("a stop ends a loop that retries until it succeeds", async () => {
+  it("stop-script ends a script that retries a failing call forever", async () => {
     stop({ afterCalls: 1 });
     const answer = await run("repeat until pcall(redis.call, 'RPUSH', KEYS[1]) return 1");
     expect(answer.json).toEqual({ error: TIMED_OUT });
   });
 
   it.each([
-    ["nothing", "redis.call('PING')"],
-    ["a status", "return redis.call('SET', KEYS[1], 'x')"],
+    ["no return value", "redis.call('PING')"],
+    ["a status reply", "return redis.call('SET', KEYS[1], 'x')"],
     ["ARGV", "return {#KEYS, #ARGV, ARGV[1]}"],
     ["a returned error", "return redis.error_reply('MYCODE no')"],
     ["a thrown error", "error({err = 'MYCODE no'})"],
@@ -123,7 +123,7 @@ onEveryEngine("faults in scripts", (server) => {
     ],
     ["a Lua error", "\nerror('here')"],
     ["a syntax error", "return ("],
-  ])("a script that is not stopped has the same reply, apart from line numbers: %s", async (_, script) => {
+  ])("stop-script doesn't change the reply of a script it doesn't stop, except for line numbers: %s", async (_, script) => {
     const answer = async () => {
       const { status, text } = await run(script, "argument");
       return { status, text: text.replace(/ script: .*on @user_script:\d+\./, "") };
@@ -133,7 +133,7 @@ onEveryEngine("faults in scripts", (server) => {
     expect(await answer()).toEqual(expected);
   });
 
-  it("can be injected and read over HTTP", async () => {
+  it("stop-script can be injected, and its result read, through /admin/faults", async () => {
     const { admin } = server;
     const inject = (body: unknown) => admin.ask("/admin/faults", { body });
     expect((await inject({ action: "stop-script", afterCalls: -1 })).status).toBe(400);
@@ -144,7 +144,7 @@ onEveryEngine("faults in scripts", (server) => {
     });
   });
 
-  it("refuse-publish fails in the next script that publishes, and its writes remain", async () => {
+  it("refuse-publish fails the next script that calls PUBLISH and keeps its earlier writes", async () => {
     const before = server.gateway.faults.injected;
     refusePublish();
     // The rejected PUBLISH counts as a call.
@@ -157,7 +157,7 @@ onEveryEngine("faults in scripts", (server) => {
     expect(server.gateway.faults.injected - before).toBe(1);
   });
 
-  it("refuse-publish can be caught like any failed command", async () => {
+  it("a script can catch the refuse-publish error like any other command error", async () => {
     refusePublish(2);
     const value = await run("return redis.pcall('publish', 'channel', 'message').err");
     expect(value.json).toEqual({ result: REFUSED });
@@ -166,8 +166,8 @@ onEveryEngine("faults in scripts", (server) => {
   });
 });
 
-onEveryEngine("an ACL user without channels", (server) => {
-  it("is refused by the engine itself", async () => {
+onEveryEngine("an ACL user without channel permissions", (server) => {
+  it("gets a permission error from Redis when publishing from a script or subscribing", async () => {
     await server.gateway.command("ACL", "SETUSER", "default", "resetchannels");
     try {
       const { json } = await server.wire.run("EVAL", PUBLISHES, "1", "key");

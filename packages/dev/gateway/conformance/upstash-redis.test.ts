@@ -7,7 +7,7 @@ const settings = [true, false].flatMap((enableAutoPipelining) =>
   (["base64", false] as const).map((responseEncoding) => ({ enableAutoPipelining, responseEncoding })),
 );
 
-onEveryEngine("@upstash/redis", (server) => {
+onEveryEngine("the @upstash/redis client against the gateway", (server) => {
   describe.each(settings)("with %j", (config) => {
     it("returns strings, numbers, objects and null unchanged", async () => {
       const redis = redisClient(server, config);
@@ -36,7 +36,7 @@ onEveryEngine("@upstash/redis", (server) => {
       expect([await redis.ping(), await redis.type("hash")]).toEqual(["PONG", "hash"]);
     });
 
-    it("returns results and errors of pipelines, and the reason why a transaction did not run", async () => {
+    it("returns each pipeline command's result or error, and rejects an invalid transaction with the cause", async () => {
       const redis = redisClient(server, config);
       const pipeline = redis.pipeline().set("key", "value").incr("key").get("key").get("none");
       expect(await pipeline.exec({ keepErrors: true })).toEqual([
@@ -51,7 +51,7 @@ onEveryEngine("@upstash/redis", (server) => {
       expect(await redis.exists("other")).toBe(0);
     });
 
-    it("sends EVALSHA, then EVAL once, then EVALSHA only, also for a script that fails", async () => {
+    it("falls back from EVALSHA to EVAL only on the first call, and runs a failing script once per call", async () => {
       const redis = redisClient(server, config);
       const script = redis.createScript<number>("return redis.call('INCRBY', KEYS[1], ARGV[1])");
       await server.gateway.meter.reset();
@@ -70,7 +70,7 @@ onEveryEngine("@upstash/redis", (server) => {
 
 type Subscriber = ReturnType<Redis["subscribe"]>;
 
-onEveryEngine("the Subscriber of @upstash/redis", (server) => {
+onEveryEngine("an @upstash/redis Subscriber against the gateway", (server) => {
   const wait = { timeout: 3_000, interval: 10 };
   const open: Subscriber[] = [];
   afterEach(async () => {
@@ -87,7 +87,7 @@ onEveryEngine("the Subscriber of @upstash/redis", (server) => {
     return seen;
   };
 
-  it("of a pattern gets pattern, channel and JSON", async () => {
+  it("receives the pattern, channel, and parsed JSON message after psubscribe", async () => {
     const redis = redisClient(server);
     const seen = await listen(redis.psubscribe("user:*"), "psubscribe", "pmessage", "error");
     await redis.publish("other", "not for us");
@@ -96,7 +96,7 @@ onEveryEngine("the Subscriber of @upstash/redis", (server) => {
     await expect.poll(() => seen, wait).toEqual([["pmessage", data]]);
   });
 
-  it("gets only the first line of a payload with line breaks", async () => {
+  it("receives only the first line of a multiline message", async () => {
     const redis = redisClient(server);
     const seen = await listen(redis.subscribe("channel"), "subscribe", "message", "unsubscribe", "error");
     const forged = "message,channel,forged";

@@ -32,7 +32,7 @@ async function server(...answers: string[]): Promise<{ url: string; received: st
   return { url: `127.0.0.1:${(listening.address() as AddressInfo).port}`, received };
 }
 
-test("logs in with what the URL has, decoded, and does not show it in errors", async () => {
+test("Connection sends the URL's decoded credentials and database, and keeps the password out of errors", async () => {
   const { url, received } = await server();
   const failure = await Connection.open(`redis://me:p%40ss@${url}/3`).catch((error) => error);
   expect(received).toEqual([
@@ -42,7 +42,7 @@ test("logs in with what the URL has, decoded, and does not show it in errors", a
   expect(failure.stack).not.toMatch(/p(@|%40)ss/);
 });
 
-test("sends the commands of one tick together, bytes unchanged", async () => {
+test("Connection pipelines commands sent in the same tick and leaves their bytes unchanged", async () => {
   const { url, received } = await server(":1\r\n:2\r\n");
   const connection = await Connection.open(`redis://${url}`);
   expect(await Promise.all([connection.send(["ÄÖ", Buffer.from("x")]), connection.send(["B"])])).toEqual([
@@ -53,7 +53,7 @@ test("sends the commands of one tick together, bytes unchanged", async () => {
   connection.close();
 });
 
-test("says whether a command may have run when the engine is gone", async () => {
+test("Connection's error says whether the command may have run if the server disconnects", async () => {
   const { url } = await server("+OK\r\n");
   const connection = await Connection.open(`redis://${url}`);
   await connection.send(["PING"]);
@@ -61,7 +61,7 @@ test("says whether a command may have run when the engine is gone", async () => 
   await expect(connection.send(["INCR", "n"])).rejects.toThrow("did not run");
 });
 
-test("says if another kind of server answers", async () => {
+test("Connection rejects with EngineUnavailableError if the reply isn't in the Redis protocol", async () => {
   const { url } = await server("HTTP/1.1 400 Bad Request\r\n\r\n");
   const connection = await Connection.open(`redis://${url}`);
   const failure = await connection.send(["PING"]).catch((error) => error);
@@ -93,14 +93,14 @@ const REPLIES = [
   Buffer.from([255, 0]),
 ];
 
-test("reads every kind of reply, however the network splits the bytes", () => {
+test("ReplyReader parses every reply type, no matter how the bytes are split into chunks", () => {
   expect(read(ALL)).toEqual(REPLIES);
   expect(read(...[...ALL].map((byte) => Buffer.from([byte])))).toEqual(REPLIES);
   for (let at = 1; at < ALL.length; at++)
     expect(read(ALL.subarray(0, at), ALL.subarray(at)), `split at ${at}`).toEqual(REPLIES);
 });
 
-test("reads a large value in time that grows with its size", () => {
+test("ReplyReader reads a chunked 64 MiB value using less than twice that much memory", () => {
   const value = Buffer.alloc(64 * 1_048_576, "v");
   const bytes = Buffer.concat([Buffer.from(`$${value.length}\r\n`), value, Buffer.from("\r\n")]);
   const chunks = Array.from({ length: Math.ceil(bytes.length / 65_536) }, (_, i) =>

@@ -30,10 +30,10 @@ const enginesOf = (parent: number): number[] =>
     )
     .map(([pid]) => Number(pid));
 
-describe.each(ENGINES)("the gateway's own engine, $name", ({ name: _, ...own }) => {
+describe.each(ENGINES)("a Redis server started by the gateway ($name)", ({ name: _, ...own }) => {
   const start = (options: GatewayOptions = {}) => startOne({ ...own, ...options });
 
-  test("fails the request in flight with 503 when it crashes, and serves the next one", async () => {
+  test("is restarted after a crash, and the in-flight request fails with 503", async () => {
     const gateway = await start();
     const before = enginesOf(process.pid);
     const inFlight = gateway.wire.run("EVAL", ENDLESS, 0);
@@ -47,7 +47,7 @@ describe.each(ENGINES)("the gateway's own engine, $name", ({ name: _, ...own }) 
     expect(enginesOf(process.pid)).not.toEqual(before);
   });
 
-  test("is replaced when a script never ends, and every request gets an answer", async () => {
+  test("is replaced if a script never ends, and pending requests fail with 503", async () => {
     const gateway = await start({ engineTimeoutMs: 300 });
     await gateway.command("SET", "k", "v");
     const answers = await Promise.all([
@@ -63,7 +63,7 @@ describe.each(ENGINES)("the gateway's own engine, $name", ({ name: _, ...own }) 
     await vi.waitFor(empty, { timeout: 10_000 });
   });
 
-  test("a WAIT longer than the time limit fails only that request", async () => {
+  test("keeps its data if a WAIT exceeds engineTimeoutMs, and only that request fails", async () => {
     const gateway = await start({ engineTimeoutMs: 300 });
     await gateway.command("SET", "k", "v");
     expect((await gateway.wire.run("WAIT", 1, 60_000)).status).toBe(503);
@@ -84,7 +84,7 @@ describe.each(ENGINES)("the gateway's own engine, $name", ({ name: _, ...own }) 
     return { parent, engines };
   };
 
-  test("is not ended by Ctrl-C, since open requests may still need it", async () => {
+  test("keeps running after Ctrl-C, because in-flight requests may still need it", async () => {
     const { parent, engines } = await startParent({ CATCHES_CTRL_C: "1" });
     // Terminals send SIGINT to the whole process group.
     process.kill(-(parent.pid as number), "SIGINT");
@@ -92,7 +92,7 @@ describe.each(ENGINES)("the gateway's own engine, $name", ({ name: _, ...own }) 
     expect(engines.filter(isAlive)).toHaveLength(1);
   });
 
-  test("ends when its parent is killed, even during an endless script", async () => {
+  test("exits when its parent process is killed, even during an infinite script", async () => {
     const { parent, engines } = await startParent({});
     parent.kill("SIGKILL");
     await vi.waitFor(() => expect(engines.filter(isAlive)).toEqual([]), { timeout: 5000, interval: 20 });
@@ -100,7 +100,7 @@ describe.each(ENGINES)("the gateway's own engine, $name", ({ name: _, ...own }) 
 });
 
 describe.each(ENGINES)("closing a gateway on $name", ({ name: _, ...own }) => {
-  test("leaves no process or socket, and can be repeated", async () => {
+  test("stops the Redis process, closes the port, and is safe to call twice", async () => {
     const gateway = await startGateway({ port: 0, ...own });
     const { port } = gateway;
     await Promise.all([gateway.close(), gateway.close()]);
@@ -110,8 +110,8 @@ describe.each(ENGINES)("closing a gateway on $name", ({ name: _, ...own }) => {
   });
 });
 
-describe.skipIf(realRedis() === null)("a Redis server by URL", () => {
-  test("can need a password and a database number, which clients are not billed for", async () => {
+describe.skipIf(realRedis() === null)("a gateway with an external Redis server (redisUrl)", () => {
+  test("uses the URL's password and database number without billing for AUTH or SELECT", async () => {
     await using server = await startRedisServer({ args: ["--requirepass", "pass word"] });
     const url = (database: number) => `redis://:pass%20word@127.0.0.1:${server.port}/${database}`;
     const third = await startOne({ redisUrl: url(3) });
@@ -128,7 +128,7 @@ describe.skipIf(realRedis() === null)("a Redis server by URL", () => {
     expect(await third.meter.read()).toMatchObject({ commands: 2, billedCommands: 4 });
   });
 
-  test("causes 503 while it is down, and no command is sent twice", async () => {
+  test("responds with 503 while the server is down and doesn't resend the failed command", async () => {
     await using server = await startRedisServer();
     const gateway = await startOne({ redisUrl: server.url });
     await gateway.wire.run("INCR", "n");
@@ -142,7 +142,7 @@ describe.skipIf(realRedis() === null)("a Redis server by URL", () => {
     expect((await gateway.wire.multiExec([["INCR", "n"]])).json).toEqual([{ result: 2 }]);
   });
 
-  test("fails requests in time during an endless script, and works again after it", async () => {
+  test("responds with 503 if a script never ends, and recovers after SCRIPT KILL", async () => {
     await using server = await startRedisServer({ args: ["--busy-reply-threshold", "100"] });
     const gateway = await startOne({ redisUrl: server.url, engineTimeoutMs: 300 });
     expect(await gateway.wire.run("EVAL", ENDLESS, 0)).toMatchObject({ status: 503 });
@@ -152,7 +152,7 @@ describe.skipIf(realRedis() === null)("a Redis server by URL", () => {
   });
 });
 
-test("a port in use fails the start and leaves no engine", async () => {
+test("startGateway rejects with EADDRINUSE and leaves no Redis process behind if the port is in use", async () => {
   const gateway = await startOne();
   await expect(startGateway({ port: gateway.port })).rejects.toMatchObject({ code: "EADDRINUSE" });
   expect(enginesOf(process.pid)).toHaveLength(1);

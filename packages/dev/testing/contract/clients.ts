@@ -119,7 +119,7 @@ export function withoutWakeUps(store: Store): Store {
 }
 
 export function namesContract({ enqueue, locks, name }: ContractClients): void {
-  it("P11 any string is a distinct name", async () => {
+  it("P11 names with special characters or of maximum length are distinct locks and are listed unchanged", async () => {
     const mine = await locks();
     const prefix = name();
     const endings = " |  |\n|{|}|{}|%|%0020|*|?|[a]|\\|:queue|ключ|🔑|\ud800|\u0000".split("|");
@@ -149,7 +149,7 @@ export function namesContract({ enqueue, locks, name }: ContractClients): void {
     await expect(mine.semaphore(lock, { permits: 1 }).tryAcquire()).rejects.toMatchObject(mismatch);
   });
 
-  it("inspect returns holders and waiters with their metadata, but no secret", async () => {
+  it("inspect returns holders and waiters with their metadata, but not the owner token", async () => {
     const [ours, theirs] = [await locks(), await locks()];
     const lock = name();
     const metadata = { who: "ключ 🔑", n: 1, list: ["1", 1e21, null, true, "a  b"] };

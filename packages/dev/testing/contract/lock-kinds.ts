@@ -32,7 +32,7 @@ export function readWriteContract({ enqueue, locks, name }: ContractClients): vo
     expect(((await reading) as Lease).fence).toBeGreaterThan(writer.fence);
   });
 
-  it("each reader expires on its own, even while another one extends", async () => {
+  it("a reader's lease expires even while another reader keeps renewing its own lease", async () => {
     const lock = name();
     const [a, b, c] = await twice(lock, of);
     const dead = await a.read.acquire({ ttlMs: 500 });
@@ -44,7 +44,7 @@ export function readWriteContract({ enqueue, locks, name }: ContractClients): vo
     expect(writer.fence).toBeGreaterThan(live.fence);
   });
 
-  it("a writer can downgrade without a gap; only a single reader can upgrade", async () => {
+  it("a writer can downgrade to a reader, and a reader can upgrade only if there are no other readers", async () => {
     const lock = name();
     const [a, b] = await twice(lock, of);
     const lease = await a.write.acquire();
@@ -72,7 +72,7 @@ export function semaphoreContract({ enqueue, locks, name }: ContractClients): vo
   const of = async (lock: string, permits: number, options = {}) =>
     (await locks(options)).semaphore(lock, { permits });
 
-  it("grants as much weight as there are permits", async () => {
+  it("grants a lease only if its weight fits in the remaining permits", async () => {
     const lock = name();
     const [a, b] = [await of(lock, 3), await of(lock, 3)];
     const heavy = await a.acquire({ weight: 2 });
@@ -84,7 +84,7 @@ export function semaphoreContract({ enqueue, locks, name }: ContractClients): vo
     expect(await light.release()).toBe("released");
   });
 
-  it("P1 a short lease does not shorten a long one", async () => {
+  it("P1 a holder with a long TTL keeps its permit when another holder's short lease expires", async () => {
     const lock = name();
     const [a, b, c] = [await of(lock, 2), await of(lock, 2), await of(lock, 2)];
     const long = await a.acquire({ ttlMs: 60_000 });
@@ -110,7 +110,7 @@ export function semaphoreContract({ enqueue, locks, name }: ContractClients): vo
     }
   });
 
-  it("P6 waiters with less weight do not overtake a heavy one", async () => {
+  it("P6 a waiter that needs fewer permits doesn't overtake an earlier waiter that needs more", async () => {
     const lock = name();
     const [a, b, c] = [await of(lock, 2), await of(lock, 2), await of(lock, 2)];
     const holder = await a.acquire();
@@ -140,7 +140,7 @@ export function semaphoreContract({ enqueue, locks, name }: ContractClients): vo
 }
 
 export function severalContract({ locks, name, untilWaiting }: ContractClients): void {
-  it("acquires all or none, and ignores duplicate names", async () => {
+  it("acquireAll acquires all the locks or none, and ignores duplicate names", async () => {
     const [ours, theirs] = [await locks(), await locks()];
     const [a, b, c] = [name(), name(), name()];
     const holder = await theirs.acquire(c);
@@ -156,7 +156,7 @@ export function severalContract({ locks, name, untilWaiting }: ContractClients):
     expect(await (await theirs.acquireAll([a, b, c], { waitMs: 0 })).release()).toBe("released");
   });
 
-  it("overlapping sets in opposite orders never deadlock", async () => {
+  it("acquireAll doesn't deadlock if callers request overlapping locks in opposite orders", async () => {
     const all = [name(), name(), name()];
     const inside = new Set<string>();
     const work = async (_: unknown, worker: number) => {
@@ -176,7 +176,7 @@ export function severalContract({ locks, name, untilWaiting }: ContractClients):
     await Promise.all(Array.from({ length: 4 }, work));
   });
 
-  it("a caller that gives up releases the locks that it already had", async () => {
+  it("an aborted acquireAll releases the locks it had already acquired", async () => {
     const [ours, theirs] = [await locks(), await locks()];
     const [a, b] = [name(), name()].sort() as [string, string];
     const holder = await theirs.acquire(b);

@@ -5,7 +5,7 @@ import { type ContractClients, killable } from "./clients.ts";
 export function mutexContract({ locks, name, store }: ContractClients): void {
   const two = async () => ({ ours: await locks(), theirs: await locks(), lock: name() });
 
-  it("P1 only one holder at a time: others get null or time out without affecting its lease", async () => {
+  it("P1 while a lock is held, other callers get null or time out, and the holder's lease is unaffected", async () => {
     const { ours, theirs, lock } = await two();
     const lease = await ours.acquire(lock, { ttlMs: 20_000 });
     expect(await theirs.tryAcquire(lock, { ttlMs: 1000 })).toBeNull();
@@ -62,7 +62,7 @@ export function mutexContract({ locks, name, store }: ContractClients): void {
     expect(lease.remainingMs()).toBe(0);
   });
 
-  it("P8 a renewed lease outlives its TTL and ends with its release", async () => {
+  it("P8 an automatically renewed lease keeps the lock past its TTL until it's released", async () => {
     const { ours, theirs, lock } = await two();
     const lease = await ours.acquire(lock, { ttlMs: 1500, renew: true });
     await new Promise((resolve) => setTimeout(resolve, 2000));
@@ -79,7 +79,7 @@ export function mutexContract({ locks, name, store }: ContractClients): void {
     expect(await lease.extend(20_000)).toBeLessThanOrEqual(20_000);
   });
 
-  it("another process can resume a lease, and a retry with the same attemptId returns it", async () => {
+  it("another client can adopt a lease, and a retry with the same attemptId returns the same lease", async () => {
     const { ours, theirs, lock } = await two();
     const attemptId = `attempt-${crypto.randomUUID()}`;
     const lease = await ours.acquire(lock, { attemptId });
@@ -91,7 +91,7 @@ export function mutexContract({ locks, name, store }: ContractClients): void {
     await expect(ours.acquire(lock, { attemptId })).rejects.toMatchObject({ code: "attempt-ended" });
   });
 
-  it("a holder notices a forced release at its next request", async () => {
+  it("after a forced release, the holder's extend() and release() report the lease as lost", async () => {
     const { ours, theirs, lock } = await two();
     const lease = await ours.acquire(lock);
     expect(await theirs.forceRelease(lock)).toBe(true);
@@ -100,7 +100,7 @@ export function mutexContract({ locks, name, store }: ContractClients): void {
     expect(await lease.release()).toBe("lost");
   });
 
-  it("lockDelayMs keeps the lock unavailable after an expiry", async () => {
+  it("lockDelayMs keeps the lock unavailable for that long after the lease expires", async () => {
     const { ours, theirs, lock } = await two();
     const lease = await ours.acquire(lock, { ttlMs: 800, lockDelayMs: 500 });
     const next = await theirs.acquire(lock);

@@ -23,7 +23,7 @@ const acquires: Record<string, Acquire> = {
 };
 
 export function repeatedContract({ enqueue, locks, name, store }: ContractClients): void {
-  it.each(Object.keys(acquires))("P3 a %s: duplicate requests only take effect once", async (kind) => {
+  it.each(Object.keys(acquires))("P3 acquiring, extending, and releasing a %s take effect once even if every request is sent twice", async (kind) => {
     const acquire = acquires[kind] as Acquire;
     const [mine, watch] = [await locks({ store: repeating(await store()) }), await locks()];
     const lock = name();
@@ -71,7 +71,7 @@ const TEXTS = [
 ];
 
 export function repliesContract({ store, name }: ContractClients): void {
-  it("passes and returns strings unchanged", async () => {
+  it("passes keys and arguments to a script and back unchanged", async () => {
     const { run } = await store();
     const tag = `{${name()}}`;
     const keys = TEXTS.map((text) => `${tag}-${text.slice(0, 20)}`);
@@ -96,11 +96,11 @@ export function repliesContract({ store, name }: ContractClients): void {
     ["return { 'OK' }", ["OK"]],
     ["return redis.status_reply('PONG')", "PONG"],
     ["return redis.status_reply('OK')", "OK"],
-  ] satisfies [string, Reply][])("%s returns %j", async (source, reply) => {
+  ] satisfies [string, Reply][])("the script `%s` produces the reply %j", async (source, reply) => {
     expect(await (await store()).run(await createScript(source), [name()], [])).toEqual(reply);
   });
 
-  it("passes any number of keys and arguments in order", async () => {
+  it("passes 500 keys and 1,000 arguments in order, and also accepts none", async () => {
     const { run } = await store();
     const tag = `{${name()}}`;
     const keys = Array.from({ length: 500 }, (_, i) => `${tag}-${i}`);

@@ -39,7 +39,7 @@ export function storeContract(contract: StoreContract): void {
     if (contract.runsLua ?? true) {
       describe("arguments and replies", () => repliesContract(clients));
       describe("scripts", () => runContract(clients));
-      describe("wake-ups", () => wakeUpContract(clients));
+      describe("subscriptions", () => wakeUpContract(clients));
     }
     locksContract(clients);
     describe("names and inspection", () => namesContract(clients));
@@ -58,7 +58,7 @@ function runContract({ store, name }: ContractClients): void {
     expect(await (await store()).run(script, [name()], ["c"])).toBe("c");
   });
 
-  it("concurrent runs get their own replies, even before the script is cached", async () => {
+  it("returns the right reply to each concurrent call, even before the script is cached", async () => {
     const { run } = await store();
     const script = await fresh("return { KEYS[1], ARGV[1] }");
     const key = name();
@@ -67,7 +67,7 @@ function runContract({ store, name }: ContractClients): void {
     expect(replies).toEqual(texts.map((text) => [key, text]));
   });
 
-  it("a script is atomic across clients", async () => {
+  it("runs a script atomically when several clients call it concurrently", async () => {
     const key = name();
     const count = await fresh(
       "local n = tonumber(redis.call('GET', KEYS[1]) or '0') redis.call('SET', KEYS[1], n + 1, 'PX', 60000) return n + 1",
@@ -80,7 +80,7 @@ function runContract({ store, name }: ContractClients): void {
     expect(Math.max(...(counts as number[]))).toBe(60);
   });
 
-  it("a key of the wrong type fails with kind-mismatch, and other script errors fail with refused", async () => {
+  it("rejects with code 'kind-mismatch' for a key of the wrong type and 'refused' for other script errors", async () => {
     const { run } = await store();
     const key = name();
     await run(
@@ -97,7 +97,7 @@ function runContract({ store, name }: ContractClients): void {
     await expect(run(await fresh("this is not Lua"), [key], [])).rejects.toMatchObject({ code: "refused" });
   });
 
-  it("P10 an error contains no key, argument or script source", async () => {
+  it("P10 errors don't reveal keys, arguments, or script source", async () => {
     const { run } = await store();
     for (const source of [
       "error(ARGV[1])",
@@ -115,7 +115,7 @@ function runContract({ store, name }: ContractClients): void {
     }
   });
 
-  it("with an aborted signal, sends nothing and rejects with its reason", async () => {
+  it("rejects with the abort reason and doesn't run the script if the signal is already aborted", async () => {
     const { run } = await store();
     const key = name();
     const reason = { any: "reason" };
@@ -124,7 +124,7 @@ function runContract({ store, name }: ContractClients): void {
     expect(await run(await fresh("return redis.call('GET', KEYS[1])"), [key], [])).toBeNull();
   });
 
-  it("a signal that aborts during the call rejects it with its reason", async () => {
+  it("rejects with the abort reason if the signal aborts during the call", async () => {
     const { run } = await store();
     const script = await fresh("return 1");
     await run(script, [name()], []);
@@ -136,7 +136,7 @@ function runContract({ store, name }: ContractClients): void {
     }
   });
 
-  it("calls onSend before it sends a request, and removes its listeners from the signal", async () => {
+  it("calls onSend and leaves no listeners on the abort signal", async () => {
     const { run } = await store();
     const script = await fresh("return 1");
     const { signal } = new AbortController();

@@ -5,8 +5,8 @@ import { type ContractClients, createScript, killable, withoutWakeUps } from "./
 const CLAIM_MS = 500;
 
 export function waitingContract(clients: ContractClients): void {
-  describe("with notifications, if the store has them", () => tests(clients, clients.locks));
-  describe("by polling", () =>
+  describe("with notifications, if the store supports them", () => tests(clients, clients.locks));
+  describe("with polling only", () =>
     tests(clients, async (options) =>
       clients.locks({ ...options, store: withoutWakeUps(options?.store ?? (await clients.store())) }),
     ));
@@ -18,7 +18,7 @@ function tests(
 ): void {
   const grantedAt = (lease: Lease) => lease.fence / 1000;
 
-  it("P6 locks are granted in FIFO order, even with tryAcquire", async () => {
+  it("P6 waiters get the lock in FIFO order, and tryAcquire returns null while they wait", async () => {
     const lock = name();
     const holder = await (await locks()).acquire(lock);
     const served: number[] = [];
@@ -34,7 +34,7 @@ function tests(
     expect(served).toEqual([0, 1, 2, 3]);
   });
 
-  it("P7 a dead waiter delays the next one by at most one claim window", async () => {
+  it("P7 the next waiter gets the lock after a dead waiter's claim window (claimMs) expires", async () => {
     const lock = name();
     const holder = await (await locks()).acquire(lock);
     const { store: cut, die } = killable(await store());
@@ -68,7 +68,7 @@ function tests(
     expect(await mine.tryAcquire(lock)).not.toBeNull();
   });
 
-  it("P5 a lease that expires is lost, and then the next waiter is granted the lock", async () => {
+  it("P5 when a lease expires, its holder's signal aborts and the next waiter gets the lock", async () => {
     const lock = name();
     const dead = await (await locks()).acquire(lock, { ttlMs: 900 });
     const mine = await locks();
@@ -81,7 +81,7 @@ function tests(
     expect(await dead.release()).toBe("expired");
   });
 
-  it("P1 a handed-over lease lasts for its whole TTL, beyond its claim window", async () => {
+  it("P1 a waiter's lease stays valid after its claim window (claimMs) has passed", async () => {
     const lock = name();
     const holder = await (await locks()).acquire(lock);
     const [mine, theirs] = [await locks(), await locks()];
@@ -98,7 +98,7 @@ function tests(
 export function wakeUpContract({ store, name }: ContractClients): void {
   const publish = () => createScript("return redis.call('PUBLISH', ARGV[1], ARGV[2])");
 
-  it("delivers each message of this channel once and in order after subscribe resolved", async ({ skip }) => {
+  it("delivers only the subscribed channel's messages, once each and in order", async ({ skip }) => {
     const [speaker, listener] = [await store(), await store()];
     if (!listener.subscribe) return skip("this store has no subscriptions; its waiters poll");
     const [channel, other, key] = [name(), name(), name()];
@@ -121,7 +121,7 @@ export function wakeUpContract({ store, name }: ContractClients): void {
     stop.abort();
   });
 
-  it("aborting a signal ends its subscription, on the server too, and prevents new ones", async ({
+  it("aborting the signal unsubscribes on the server, and subscribe rejects an already aborted signal", async ({
     skip,
   }) => {
     const [speaker, listener] = [await store(), await store()];

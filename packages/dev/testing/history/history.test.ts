@@ -8,7 +8,7 @@ import { a1, b1, c1, end, fault, of, quiet, server, verdict } from "./test-suppo
 const moment = fc.integer({ min: 0, max: 30 });
 const span = fc.tuple(moment, moment).map(([a, b]) => ({ at: Math.min(a, b), until: Math.max(a, b) }));
 
-it("Intervals gives the same answers as a linear search", () => {
+it("Intervals queries return the same results as a linear search", () => {
   fc.assert(
     fc.property(fc.array(span, { maxLength: 8 }), span, (all, { at: from, until: to }) => {
       const intervals = new Intervals(all);
@@ -42,7 +42,7 @@ describe("formatHistory", () => {
     end(200),
   ];
 
-  it("has one line per event", () => {
+  it("prints one line per event", () => {
     expect(formatHistory(history).split("\n")).toEqual([
       '  0.000  a       a1   asks for "x"',
       '  1.000  b       b12  asks for "x" 2 of 3, without waiting, ahead of waiters',
@@ -63,7 +63,7 @@ describe("formatHistory", () => {
     ]);
   });
 
-  it("selects operations, with the states that concern them", () => {
+  it("filters by operation and keeps the server snapshots that involve it", () => {
     expect(formatHistory(history, { ops: ["c1"] }).split("\n")).toEqual([
       '  4.000  server      "x" a1 #7 until 102; queue: c1',
       "  5.000  queued  c1  is in the queue",
@@ -77,20 +77,20 @@ describe("formatHistory", () => {
     expect(states).toEqual(['  2.000  server      "x" a1 #7 until 102']);
   });
 
-  it("selects a period", () => {
+  it("filters by time range", () => {
     expect(formatHistory(history, { from: 99, to: 103 })).toBe(
       ' 99.000  a       a1  lost\n103.000  server      "x" a1 #7 expired',
     );
     expect(formatHistory([])).toBe("");
   });
 
-  it("can be long", () => {
+  it("formats a history of 200,000 events", () => {
     const long = Array.from({ length: 200_000 }, (_, at) => quiet(at));
     expect(formatHistory(long).length).toBeGreaterThan(long.length);
   });
 });
 
-describe("the check `well-formed`", () => {
+describe("the `well-formed` history check", () => {
   it.each<[string, HistoryEvent[]]>([
     ['"quiet" at 5 comes after 10', [a1.asks(10), quiet(5)]],
     ['"quiet" at NaN comes after 10', [a1.asks(10), quiet(Number.NaN)]],
@@ -98,11 +98,11 @@ describe("the check `well-formed`", () => {
     ['op a1 has the event "lost" but was not invoked first', [a1.lost(10), a1.asks(10)]],
     ["op a1 was invoked twice", [a1.asks(10), a1.asks(10)]],
     ["op a1 has 2 fencing tokens for 1 locks", [a1.asks(10), a1.granted(10, 20, 1, 2)]],
-  ])("reports: %s", (text, events) => {
+  ])("reports an invalid history: %s", (text, events) => {
     expect(verdict("well-formed", events)).toEqual([`invalid history: ${text}`]);
   });
 
-  it("accepts several events at the same time", () => {
+  it("accepts several events with the same timestamp", () => {
     expect(verdict("well-formed", [a1.asks(10), a1.granted(10, 20, 1), b1.asks(10), quiet(10)])).toEqual([]);
   });
 });

@@ -30,7 +30,7 @@ afterEach(async () => {
 
 // If the binary is missing, `npm test` explains it before any suite runs.
 describe.skipIf(redisServerPath() === null)("startRedisServer", () => {
-  it("answers at once on its own local port, and saves nothing", async () => {
+  it("starts a ready server on its own local port with snapshots disabled", async () => {
     const [one, two] = await Promise.all([start(), start()]);
     expect(one.port).not.toBe(two.port);
     expect(one.url).toBe(`redis://127.0.0.1:${one.port}`);
@@ -59,18 +59,18 @@ describe.skipIf(redisServerPath() === null)("startRedisServer", () => {
     expect(await ask(server.port, "GET k")).toEqual(["$1", "v"]);
   });
 
-  it("restarts a server that is frozen", async () => {
+  it("restarts a server that was suspended with SIGSTOP", async () => {
     const server = await start();
     await server.kill("SIGSTOP");
     await server.restart();
     expect(await ask(server.port, "PING")).toEqual(["+PONG"]);
   });
 
-  it("includes the reason in the error if it cannot start", async () => {
+  it("rejects with the cause if the server can't start", async () => {
     await expect(startRedisServer({ args: ["--no-such-option", "1"] })).rejects.toThrow("no-such-option");
   });
 
-  it("does not mistake another server on the port for its own", async () => {
+  it("rejects if another server is already using the port", async () => {
     const other = createServer((socket) => socket.on("error", () => {}).end("+PONG\r\nprocess_id:1\r\n"));
     await once(other.listen(0, "127.0.0.1"), "listening");
     const { port } = other.address() as { port: number };
@@ -115,7 +115,7 @@ describe("startReplicatedRedis", () => {
     expect(await exchange(replica.port, "PING\r\n")).toBe("");
   });
 
-  it.each([0, 9, 1.5])("refuses %s replicas", async (replicas) => {
+  it.each([0, 9, 1.5])("rejects a replica count of %s", async (replicas) => {
     await expect(startReplicatedRedis({ replicas })).rejects.toThrow(
       "replicas must be an integer from 1 to 8",
     );
@@ -125,7 +125,7 @@ describe("startReplicatedRedis", () => {
 describe("startRedisCluster", () => {
   if (!realRedis()) return;
 
-  it("starts servers that share all slots, and stops them", async () => {
+  it("starts a cluster that divides the hash slots among its masters, and stops it", async () => {
     const cluster = await startRedisCluster({ masters: 3, args: ["--maxclients", "500"] });
     try {
       for (const [key, slot] of [
@@ -148,13 +148,13 @@ describe("startRedisCluster", () => {
     await cluster.stop();
   });
 
-  it.each([2, 17, 3.5, Number.NaN])("refuses %d masters", async (masters) => {
+  it.each([2, 17, 3.5, Number.NaN])("rejects a master count of %d", async (masters) => {
     await expect(startRedisCluster({ masters })).rejects.toThrow("3 to 16");
   });
 });
 
-describe.skipIf(redisServerPath() === null)("engines, with redis-server installed", () => {
-  it("returns the real server", async () => {
+describe.skipIf(redisServerPath() === null)("engines() with redis-server installed", () => {
+  it("returns redis-server as the only engine", async () => {
     const all = engines();
     expect(all.map(({ name }) => name)).toEqual(["redis-server"]);
     const [real] = await Promise.all(all.map((engine) => engine.start()));
@@ -163,7 +163,7 @@ describe.skipIf(redisServerPath() === null)("engines, with redis-server installe
   });
 });
 
-describe("engines, without redis-server", () => {
+describe("engines() without redis-server installed", () => {
   let folder = "";
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), "holdfast-path-"));
@@ -176,14 +176,14 @@ describe("engines, without redis-server", () => {
     vi.restoreAllMocks();
   });
 
-  it("warns about the tests that do not run", () => {
+  it("falls back to embedded Valkey and warns that some tests won't run", () => {
     vi.stubEnv("CI", "false");
     const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
     expect(engines().map(({ name }) => name)).toEqual(["embedded Valkey"]);
     expect(warn.mock.calls.flat().join()).toContain("NOT RUN");
   });
 
-  it("fails in CI", () => {
+  it("throws in CI", () => {
     vi.stubEnv("CI", "true");
     expect(() => engines()).toThrow("cannot run");
   });

@@ -5,7 +5,7 @@ import { startSimulation } from "./simulation.ts";
 const request = (...command: string[]) =>
   readRequest("http://redis.test", { method: "POST", body: JSON.stringify(command) }) as ReadRequest;
 
-it("carryOut returns its answer at once", async () => {
+it("carryOut returns the response synchronously, or undefined while the server is down", async () => {
   const { server } = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
   expect(server.carryOut(request("INCR", "count"))).toEqual({ status: 200, body: '{"result":1}' });
   server.restart(1000, "kept");
@@ -20,7 +20,7 @@ it("carryOut stops a script after stopAfter commands, and keeps their writes", a
   expect(server.command("GET", "count")).toBe("2");
 });
 
-it("carryOut's answer works as a promise", async () => {
+it("carryOut's result supports then, catch, and finally", async () => {
   const { server } = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
   const count = () => server.carryOut(request("INCR", "count"));
   expect(await count().then((answer) => answer?.body)).toBe('{"result":1}');
@@ -28,7 +28,7 @@ it("carryOut's answer works as a promise", async () => {
   expect(await count().finally(() => {})).toEqual({ status: 200, body: '{"result":3}' });
 });
 
-it("carryOut with the faults of scripts returns a promise, also while the server is down", async () => {
+it("carryOut with a script fault callback returns a promise, even while the server is down", async () => {
   const { server } = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
   server.restart(1000, "kept");
   expect(await server.carryOut(request("INCR", "count"), () => undefined).then((answer) => [answer])).toEqual(
@@ -36,7 +36,7 @@ it("carryOut with the faults of scripts returns a promise, also while the server
   );
 });
 
-it("carryOut runs no command of a transaction that has an invalid one", async () => {
+it("carryOut runs none of a transaction's commands if one is invalid", async () => {
   const { server } = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
   const body = JSON.stringify([["INCR", "count"], ["INCR"]]);
   const transaction = readRequest("http://redis.test/multi-exec", { method: "POST", body }) as ReadRequest;

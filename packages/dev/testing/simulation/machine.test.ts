@@ -10,7 +10,7 @@ function machine(seed = 1) {
 }
 
 describe("a simulated machine", () => {
-  it("has a clock with its own rate, within 1 % of the true one", async () => {
+  it("has a clock that drifts at its own rate, within 1% of true time", async () => {
     const rates = new Set<number>();
     for (let seed = 0; seed < 50; seed++) {
       const { advance, clock, machine: made } = machine(seed);
@@ -23,7 +23,7 @@ describe("a simulated machine", () => {
     expect(rates.size).toBe(50);
   });
 
-  it("fires timers by its own clock, but no cleared ones", async () => {
+  it("fires timers according to its own clock and skips cleared timers", async () => {
     const { advance, clock } = machine();
     const fired: number[] = [];
     const from = clock.now();
@@ -34,7 +34,7 @@ describe("a simulated machine", () => {
     expect(Math.abs((fired[0] ?? 0) - 1000)).toBeLessThan(2);
   });
 
-  it("does nothing while it is frozen, and everything afterwards", async () => {
+  it("defers timers and messages while frozen and runs them when it resumes", async () => {
     const { advance, clock, machine: made } = machine();
     const seen: string[] = [];
     clock.setTimeout(() => seen.push("timer"), 100);
@@ -64,7 +64,7 @@ describe("a simulated machine", () => {
     expect(fired).toBe(true);
   });
 
-  it("does nothing after it was killed", async () => {
+  it("runs no timers and receives no messages after it's killed", async () => {
     const { advance, clock, machine: made } = machine();
     const seen: string[] = [];
     clock.setTimeout(() => seen.push("timer"), 100);
@@ -75,7 +75,7 @@ describe("a simulated machine", () => {
   });
 });
 
-describe("the machine of a Worker", () => {
+describe("a simulated Cloudflare Worker", () => {
   async function afterComputing(next: (made: Machine, passedMs: () => number) => void) {
     const time = createVirtualTime();
     const made = createMachine(time, createRandom(1, "machine"), 0, true);
@@ -84,13 +84,13 @@ describe("the machine of a Worker", () => {
     await time.advance(21_000);
   }
 
-  it("has a clock that stands still while code computes", async () => {
+  it("doesn't advance its clock during synchronous computation", async () => {
     const seen: number[] = [];
     await afterComputing((made, passedMs) => seen.push(passedMs(), Math.round(made.lagMs / 10) * 10));
     expect(seen).toEqual([0, 20_000]);
   });
 
-  it("fires a timer at once that counts from the stale time, and shows the time for which it was set", async () => {
+  it("fires a timer set from a stale clock immediately, and advances the clock only to its due time", async () => {
     const seen: number[] = [];
     await afterComputing((made, passedMs) =>
       made.clock.setTimeout(() => seen.push(passedMs(), Math.round(made.lagMs / 10) * 10), 5000),
@@ -98,7 +98,7 @@ describe("the machine of a Worker", () => {
     expect(seen).toEqual([5000, 15_000]);
   });
 
-  it("fires overdue timers in the order of their times", async () => {
+  it("fires overdue timers in order of due time", async () => {
     const seen: number[] = [];
     await afterComputing((made, passedMs) => {
       for (const ms of [5000, 100, 2000]) made.clock.setTimeout(() => seen.push(passedMs()), ms);
@@ -106,7 +106,7 @@ describe("the machine of a Worker", () => {
     expect(seen).toEqual([100, 2000, 5000]);
   });
 
-  it("shows the true time when a message arrives", async () => {
+  it("updates its clock to the true time when a message arrives", async () => {
     const seen: number[] = [];
     await afterComputing((made, passedMs) => made.deliver(() => seen.push(passedMs())));
     expect(seen).toEqual([20_000]);

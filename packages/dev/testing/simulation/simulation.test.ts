@@ -32,7 +32,7 @@ async function withFault(kind: FaultKind) {
 }
 
 describe("a simulated network", () => {
-  it("delivers requests and answers without faults", async () => {
+  it("delivers every request and response if no faults are enabled", async () => {
     const { seen, count } = await increments(1, []);
     expect(seen).toHaveLength(200);
     expect(seen.at(-1)).toBe('{"result":200}');
@@ -40,17 +40,17 @@ describe("a simulated network", () => {
   });
 
   it.each([
-    ["loses requests: nothing is executed, and the connection breaks or hangs", "lose-request", -1],
-    ["loses replies: everything is executed", "lose-reply", 0],
-    ["repeats requests: executed twice, answered once", "repeat", 1],
-  ] as const)("%s", async (_, kind, more) => {
+    ["lose-request fails or hangs the call without running the command", "lose-request", -1],
+    ["lose-reply runs the command but fails or hangs the call", "lose-reply", 0],
+    ["repeat runs the command twice and delivers one response", "repeat", 1],
+  ] as const)("the fault %s", async (_, kind, more) => {
     const { seen, injected, count } = await withFault(kind);
     expect(count).toBe(200 + more * injected.length);
     const failed = seen.filter((text) => /fetch failed|silence/.test(text));
     expect([seen.length, failed.length]).toEqual([200, kind === "repeat" ? 0 : injected.length]);
   });
 
-  it("leaves out one fault without changing the others", async () => {
+  it("can omit one injected fault from a rerun without changing the other faults", async () => {
     const { seed, injected } = await withFault("lose-request");
     const [first, ...others] = injected;
     const { injected: left } = await increments(seed, ["lose-request"], new Set([first?.id ?? ""]));
@@ -64,7 +64,7 @@ describe("a simulated server", () => {
     return { simulation, server: simulation.server, client: simulation.addClient("a") };
   }
 
-  it("restarts with its data, without it, or with a copy", async () => {
+  it("can restart with its current data, an earlier snapshot, or no data", async () => {
     const { simulation, server } = await running();
     server.command("SET", "key", "first", "PX", "60000");
     server.copy();
@@ -118,14 +118,14 @@ describe("a simulated server", () => {
   });
 });
 
-describe("several simulated servers", () => {
+describe("a simulation with multiple servers", () => {
   async function five() {
     const nodes = { count: 5, mendMs: 1000 };
     const simulation = await startSimulation({ seed: 1, faults: [], faultsMs: 0, nodes });
     return { simulation, client: simulation.addClient("a") };
   }
 
-  it("have their own data and clocks", async () => {
+  it("gives each server its own data and clock", async () => {
     const { simulation, client } = await five();
     for (const url of client.urls.slice(1)) void client.fetch(url, { method: "POST", body: BODY });
     await simulation.time.advance(500);
@@ -141,7 +141,7 @@ describe("several simulated servers", () => {
     expect(new Set(passed).size).toBe(5);
   });
 
-  it("execute delayed requests after a pause, and can be slow", async () => {
+  it("delays requests only on the servers that are paused or slowed down", async () => {
     const { simulation, client } = await five();
     const [paused, slow] = simulation.servers;
     paused?.pause(10_000);
@@ -156,7 +156,7 @@ describe("several simulated servers", () => {
     expect(done()).toEqual([1, 1, 1, 1, 1]);
   });
 
-  it("lose data or refuse to vote only in a minority at a time", async () => {
+  it("injects restarts, data loss, and failovers into only a minority of servers at a time", async () => {
     const kinds: FaultKind[] = ["restart", "lose-data", "failover"];
     const struck = new Set<string>();
     for (let seed = 1; seed <= 8; seed++) {

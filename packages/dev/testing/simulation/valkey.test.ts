@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { bootValkey } from "./valkey.ts";
 
-it("Valkey can change its run id and keeps its data", async () => {
+it("renewRunId() changes the simulated Valkey's run ID and keeps its data", async () => {
   const valkey = await bootValkey(() => 1_700_000_000_000.25);
   const connection = valkey.connect();
   expect(connection.call("TIME"), "to the microsecond").toEqual(["1700000000", "250"]);

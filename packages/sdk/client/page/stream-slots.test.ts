@@ -44,20 +44,20 @@ function requestsWent(name: string, nextHopProtocol: string): void {
 }
 
 test.each([
-  ["the service speaks HTTP/1.1", `${SERVICE}v1/me`, "http/1.1", 3],
-  ["only another host speaks HTTP/2", "https://cdn.example/app.js", "h2", 3],
-  ["the service speaks HTTP/2", `${SERVICE}v1/me`, "h2", 10],
-])("if %s", async (_, url, protocol, streams) => {
+  ["3 streams if the service uses HTTP/1.1", `${SERVICE}v1/me`, "http/1.1", 3],
+  ["3 streams if only another host uses HTTP/2", "https://cdn.example/app.js", "h2", 3],
+  ["10 streams if the service uses HTTP/2", `${SERVICE}v1/me`, "h2", 10],
+])("ten visible tabs open %s", async (_, url, protocol, streams) => {
   requestsWent(url, protocol);
   expect(await openTen()).toBe(streams);
 });
 
-test("hidden tabs share one stream", async () => {
+test("only one of ten hidden tabs opens a stream", async () => {
   page.visibilityState = "hidden";
   expect(await openTen()).toBe(1);
 });
 
-test("tabs that become hidden give up the streams for visible ones", async () => {
+test("tabs that become hidden give up the stream slots reserved for visible tabs", async () => {
   const giveUp = vi.fn();
   await openTen(giveUp);
   page.visibilityState = "hidden";
@@ -65,7 +65,7 @@ test("tabs that become hidden give up the streams for visible ones", async () =>
   expect(giveUp).toHaveBeenCalledTimes(2);
 });
 
-test("a page that has replaced navigator.locks still uses the browser's", async () => {
+test("stream slots use the native Web Locks API even if the page replaced navigator.locks", async () => {
   const request = vi.fn();
   Object.defineProperty(navigator, "locks", { value: { request }, configurable: true });
   try {

@@ -11,7 +11,7 @@ function wallAt(ms: number) {
 const jwt = (expMs: number, id = "") =>
   `${btoa("{}")}.${btoa(JSON.stringify({ exp: expMs / 1000, id })).replaceAll("=", "")}.sig`;
 
-it("fetches one token for concurrent requests, and keeps it", async () => {
+it("concurrent requests share one getToken call, and the token is cached", async () => {
   const getToken = vi.fn(async () => "opaque");
   const tokens = providedToken(getToken, systemClock, 1000);
   expect(await Promise.all([tokens.get(), tokens.get()])).toEqual(["opaque", "opaque"]);
@@ -19,7 +19,7 @@ it("fetches one token for concurrent requests, and keeps it", async () => {
   expect(getToken.mock.calls).toEqual([[{ refresh: false }]]);
 });
 
-it("refreshes a JWT before it expires, and uses it up while no new one can be fetched", async () => {
+it("a JWT is refreshed before it expires, and stays in use until expiry if the refresh fails", async () => {
   const { at, clock } = wallAt(1_000_000);
   const given = [jwt(1_300_000, "first")];
   const getToken = vi.fn(async ({ refresh }: { refresh: boolean }) => {
@@ -46,7 +46,7 @@ it("refreshes a JWT before it expires, and uses it up while no new one can be fe
 it.each([
   ["behind", 0],
   ["ahead", 9_000_000],
-])("refreshes a JWT by its lifetime if the local clock is %s", async (_, startMs) => {
+])("a JWT is refreshed halfway through its lifetime even if the local clock is %s", async (_, startMs) => {
   const { at, clock } = wallAt(startMs);
   const getToken = vi.fn(
     async () => `e30.${btoa(JSON.stringify({ iat: 5000, exp: 5060 })).replaceAll("=", "")}.sig`,
@@ -61,7 +61,7 @@ it.each([
   expect(getToken).toHaveBeenCalledTimes(2);
 });
 
-it("uses a new token that seems expired until the service refuses it, since the local clock may be wrong", async () => {
+it("a new token that looks expired is used until the service rejects it, in case the clock is wrong", async () => {
   const { clock } = wallAt(5_000_000);
   const getToken = vi.fn(async () => jwt(1_000_000));
   const tokens = providedToken(getToken, clock, 1000);
@@ -94,7 +94,7 @@ function clientOf(getToken: GetToken) {
   return { client, asked };
 }
 
-it("is refreshed once after a 401, within the same request", async () => {
+it("the client refreshes the token and retries the request after a 401", async () => {
   const { client, asked } = clientOf(({ refresh }) => (refresh ? "good" : "stale"));
   expect(await client.forceRelease("x")).toBe(true);
   expect(asked).toEqual(["stale", "good"]);
@@ -102,7 +102,7 @@ it("is refreshed once after a 401, within the same request", async () => {
   expect(asked).toEqual(["stale", "good", "good"]);
 });
 
-it("if the new token is refused, too, the call fails as unauthorized", async () => {
+it("a call rejects with unauthorized if the refreshed token also gets a 401", async () => {
   const { client, asked } = clientOf(() => "stale");
   await expect(client.forceRelease("x")).rejects.toMatchObject({ code: "unauthorized" });
   expect(asked).toEqual(["stale", "stale"]);
@@ -112,7 +112,7 @@ it.each([
   ["hangs", () => new Promise<string>(() => {}), "getToken returned no token within 100 ms"],
   ["throws", () => Promise.reject(new Error("secret")), "getToken failed"],
   ["returns an invalid token", () => "two words", "getToken failed, or did not return a token"],
-])("a provider that %s fails the call in time, and the error names getToken", async (_, getToken, text) => {
+])("if getToken %s, the call rejects with an unavailable error that mentions getToken", async (_, getToken, text) => {
   const { client, asked } = clientOf(getToken as GetToken);
   const error = await client.acquire("x", { waitMs: 1000 }).catch((error) => error);
   expect(error).toMatchObject({ code: "unavailable", message: expect.stringContaining(text) });
@@ -120,7 +120,7 @@ it.each([
   expect(asked).toEqual([]);
 });
 
-it("a provider that hung once is called again", async () => {
+it("the client calls getToken again if the first call hangs", async () => {
   let calls = 0;
   const { client } = clientOf(() => (++calls === 1 ? new Promise<string>(() => {}) : "good"));
   expect(await client.forceRelease("x")).toBe(true);

@@ -20,7 +20,7 @@ function chunkOf(kind: string, length: number, fill: number): Uint8Array {
 
 const contentOf = (chunk: Uint8Array) => [typeof chunk, Buffer.from(chunk).toString("latin1")];
 
-it("returns the same chunks in the same order, and then counts nothing", () => {
+it("ChunkQueue returns chunks unchanged and in order, and reports zero size when empty", () => {
   fc.assert(
     fc.property(steps, (all) => {
       const [queue, expected] = [new ChunkQueue(), [] as Uint8Array[]];
@@ -43,21 +43,21 @@ it("returns the same chunks in the same order, and then counts nothing", () => {
   );
 });
 
-it("needs little more memory than its content, even for short chunks", () => {
+it("ChunkQueue has less than 20% memory overhead, even for small chunks", () => {
   const queue = new ChunkQueue();
   for (let i = 0; i < 30_000; i++) queue.push(new Uint8Array(32));
   expect(queue.memory / queue.bytes).toBeGreaterThan(1);
   expect(queue.memory / queue.bytes).toBeLessThan(1.2);
 });
 
-it("doesn't keep the rest of a view's buffer alive", () => {
+it("ChunkQueue copies a small view instead of retaining its whole underlying buffer", () => {
   const queue = new ChunkQueue();
   queue.push(Buffer.alloc(100_000, "a").subarray(5, 8));
   const chunk = queue.shift();
   expect([chunk.buffer.byteLength, chunk.toString()]).toEqual([3, "aaa"]);
 });
 
-it("returns Buffers as Buffers, even when they're packed", () => {
+it("ChunkQueue returns Buffers as Buffers, even after packing small chunks together", () => {
   const queue = new ChunkQueue();
   const chunks = Array.from({ length: 200 }, (_, i) => (i < 100 ? Buffer.from("ab") : Uint8Array.of(1, 2)));
   for (const chunk of chunks) queue.push(chunk);

@@ -7,6 +7,6 @@ it.each([
   ["SET", "key", "px", "EX", 5],
   ["SET", "key", "value", "IFEQ", "px"],
   ["SET", "key", "value", "IFEQ", "px", "EX", 5],
-])("does not take a text for the option of an expiry: %s %s %s %s %s", (...command) => {
+])("parseBatch doesn't mistake a key or value for an EX or PX option: %s %s %s %s %s", (...command) => {
   expect(parseBatch("write", [command]).names).toEqual(["SET"]);
 });

@@ -8,8 +8,8 @@ const name = fc
   .string({ unit: "binary", minLength: 1, maxLength: 512 })
   .filter(({ length }) => length <= 512);
 
-describe("channels", () => {
-  it("encode any latch name in plain characters", () => {
+describe("notification channel names", () => {
+  it("latchChannel reversibly encodes any latch name as letters, digits, hyphens, and underscores", () => {
     fc.assert(
       fc.property(fc.oneof(name, fc.constantFrom("\ud800", "_", "_0041", "a:b", "latch:a")), (one) => {
         const channel = latchChannel(one);
@@ -20,13 +20,13 @@ describe("channels", () => {
     );
   });
 
-  it("distinguish the channel of a wait from that of a latch", () => {
+  it("a waiter's wake-up channel is valid but isn't mistaken for a latch channel", () => {
     const channel = wakeUpChannel(randomToken(systemClock));
     expect(isChannel(channel)).toBe(true);
     expect(latchNameOf(channel)).toBeUndefined();
   });
 
-  it("accept no other spelling, pattern, key or type", () => {
+  it("isChannel rejects malformed names, wildcards, other prefixes, and non-strings", () => {
     const short = `wake:${"a".repeat(21)}`;
     for (const other of [
       "",

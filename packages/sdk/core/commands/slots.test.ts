@@ -31,7 +31,7 @@ const row = (name: string) => ({ name, ...claim, ttlMs: 1000, fence: 1 });
 const names = ["a", "z", "b", "y"];
 const order: Record<string, number> = { a: 10, z: 20, b: 30, y: 40 };
 
-test("leases are extended with one request per slot, and the results are in the order of the leases", async () => {
+test("extend sends one request per hash slot and returns the results in lease order", async () => {
   const { store, requests } = spreading((name) => order[name] ?? 0);
   const commands = lockCommands(store, "ns", undefined);
   expect(await commands.extend(names.map(row), {})).toEqual([10, 20, 30, 40]);
@@ -41,14 +41,14 @@ test("leases are extended with one request per slot, and the results are in the 
   ]);
 });
 
-test("several names count as released only if those of every slot do", async () => {
+test("a release across hash slots returns true only if every lock was released", async () => {
   const released = await lockCommands(spreading().store, "ns", undefined).release(names.map(row), claim, {});
   expect(released).toBe(true);
   const partly = spreading((name) => (name === "y" ? 0 : 1)).store;
   expect(await lockCommands(partly, "ns", undefined).release(names.map(row), claim, {})).toBe(false);
 });
 
-test("P1 the deadline counts from the first of several requests, or from the answered try of a single one", async () => {
+test("P1 extend calls onSend only once across several hash slots, but on every try for a single slot", async () => {
   const { store } = spreading();
   const repeating: Store = {
     ...store,

@@ -7,8 +7,8 @@ const bytes = (fill: (i: number) => number) => ({
   randomBytes: (length: number) => Uint8Array.from({ length }, (_, i) => fill(i)),
 });
 
-describe("token", () => {
-  it("is 22 characters of base64url, 6 bits of each random byte: 132 bits", () => {
+describe("randomToken", () => {
+  it("returns 22 base64url characters, using 6 bits of each random byte (132 bits)", () => {
     expect(randomToken(systemClock)).toMatch(/^[\w-]{22}$/);
     const seen = new Set(Array.from({ length: 64 }, (_, byte) => randomToken(bytes(() => byte))[0]));
     expect(seen.size).toBe(64);
@@ -17,7 +17,7 @@ describe("token", () => {
       expect(randomToken(bytes(() => byte + 192))).toBe(randomToken(bytes(() => byte)));
   });
 
-  it("uses each random byte once, and nothing else", () => {
+  it("derives each character from exactly one random byte", () => {
     const one = randomToken(bytes((i) => i));
     for (let i = 0; i < 22; i++) {
       const other = randomToken(bytes((j) => (j === i ? 63 : j)));
@@ -25,7 +25,7 @@ describe("token", () => {
     }
   });
 
-  it("takes bytes from crypto.getRandomValues, each of them once", () => {
+  it("its source, systemClock.randomBytes, returns each crypto.getRandomValues byte only once", () => {
     const random = vi.spyOn(crypto, "getRandomValues");
     // Drain the buffered random bytes.
     systemClock.randomBytes(1024);

@@ -7,7 +7,7 @@ import { list } from "./inspection.ts";
 
 const free = { kind: "mutex", fence: 7, serverNow: 1, holders: [], waiters: [] } as Partial<InspectReply>;
 
-it("a list omits deleted names and other data, but reports a failing store", async () => {
+it("list skips deleted locks and keys that aren't locks, but rejects if the store is unavailable", async () => {
   const of = (...names: string[]) => {
     const commands = {
       list: async () => ({ names, cursor: "0" }),

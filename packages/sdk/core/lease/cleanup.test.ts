@@ -42,9 +42,9 @@ function queue({ batches = true } = {}) {
   return { cleanUp, send, add, given, work };
 }
 
-describe("cleanup", () => {
+describe("the background cleanup queue", () => {
   it.each([1, { failures: 1, isResent: false }])(
-    "works with a program's own scheduler, which passes %j",
+    "works with a custom scheduler that passes %j to send()",
     async (failures) => {
       const alone = vi.fn(async (_options: RunOptions) => {});
       const cleanUp = createCleanUp({
@@ -57,7 +57,7 @@ describe("cleanup", () => {
     },
   );
 
-  it("sends a task at once, and those that are added together in one request", async () => {
+  it("sends a single task immediately and batches concurrent tasks into one request", async () => {
     const { send, add } = queue();
     await add();
     await Promise.all(Array.from({ length: 50 }, () => add()));
@@ -65,7 +65,7 @@ describe("cleanup", () => {
   });
 
   it.each([true, false])(
-    "sends about one request per second while the store is down, and finishes within 5 s after it is back (batches: %s)",
+    "sends about one request per second during an outage and finishes within 5 s of recovery (batching: %s)",
     async (batches) => {
       const { send, add, work } = queue({ batches });
       send.mockImplementation(unavailable);
@@ -90,7 +90,7 @@ describe("cleanup", () => {
     },
   );
 
-  it("finishes within 5 s after the store stopped answering and came back", async () => {
+  it("finishes within 5 s of recovery after a long period of request timeouts", async () => {
     const { send, add, work } = queue();
     send.mockImplementation(timesOut);
     void add(3_600_000);
@@ -100,7 +100,7 @@ describe("cleanup", () => {
     await Promise.all(work);
   });
 
-  it("resumes as soon as the store has answered another request, even if one of its own hangs", async () => {
+  it("resumes as soon as the store replies to another request, and isn't blocked by a hanging cleanup", async () => {
     const { send, add, cleanUp, work } = queue();
     send.mockImplementation(unavailable);
     void add();
@@ -117,7 +117,7 @@ describe("cleanup", () => {
     await Promise.all([...work, vi.advanceTimersByTimeAsync(5000)]);
   });
 
-  it("starts slowly after an outage, and gives requests that have failed more time", async () => {
+  it("ramps up concurrency gradually after an outage and gives retries at least 2 s each", async () => {
     const { send, add, work } = queue({ batches: false });
     send.mockImplementation(unavailable);
     for (let i = 0; i < 8; i++) void add();
@@ -135,7 +135,7 @@ describe("cleanup", () => {
     for (const [, { budgetMs }] of send.mock.calls) expect(budgetMs).toBeGreaterThanOrEqual(2000);
   });
 
-  it("drops a task when its lease has expired", async () => {
+  it("stops retrying a task once its lease has expired", async () => {
     const { send, add, work } = queue();
     send.mockImplementation(unavailable);
     void add(10_000);
@@ -146,7 +146,7 @@ describe("cleanup", () => {
     expect(send.mock.calls.length).toBe(sent);
   });
 
-  it("retries after a temporary refusal, such as full memory", async () => {
+  it("retries after a temporary server error, such as out of memory", async () => {
     const { send, add } = queue();
     send.mockRejectedValueOnce(new HoldfastError("refused", "OOM"));
     const given = add();
@@ -155,7 +155,7 @@ describe("cleanup", () => {
     expect(send).toHaveBeenCalledTimes(2);
   });
 
-  it("removes the other leftovers if the store always refuses one", async () => {
+  it("finishes the other tasks if the store keeps rejecting one task in the batch", async () => {
     const { send, add, given, work } = queue();
     send.mockImplementation(async (names) => {
       if (names.includes("taken")) throw new HoldfastError("kind-mismatch", "no");

@@ -8,7 +8,7 @@ const TTL_MS = 10_000;
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-describe("the signal after a computation that blocked all timers", () => {
+describe("lease.signal when the lease expires while the event loop is blocked", () => {
   const afterComputation = () => {
     const lease = leaseFixture().hold(TTL_MS);
     const { signal } = lease;
@@ -21,7 +21,7 @@ describe("the signal after a computation that blocked all timers", () => {
     return { lease, signal, onAbort };
   };
 
-  it("is aborted when it is read, however it is read", () => {
+  it("reports the loss through aborted, reason, and throwIfAborted() before any timer fires", () => {
     expect(afterComputation().signal.aborted).toBe(true);
     expect(afterComputation().signal.reason).toBeInstanceOf(LockLostError);
     expect(afterComputation().lease.signal.aborted).toBe(true);
@@ -31,7 +31,7 @@ describe("the signal after a computation that blocked all timers", () => {
     expect(onAbort).toHaveBeenCalledOnce();
   });
 
-  it("works as an AbortSignal elsewhere", async () => {
+  it("works with AbortSignal.any() and fetch()", async () => {
     const { signal } = afterComputation();
     expect(signal).toBeInstanceOf(AbortSignal);
     expect(AbortSignal.any([signal]).aborted).toBe(true);
@@ -39,8 +39,8 @@ describe("the signal after a computation that blocked all timers", () => {
   });
 });
 
-describe("an answer of the store", () => {
-  it("does not revive a lease that expired during a suspension, before any timer fired", () => {
+describe("a store reply with the lease's remaining time", () => {
+  it("doesn't revive a lease that expired while the process was suspended, even if no timer has fired", () => {
     const { hold, events } = leaseFixture();
     const lease = hold(TTL_MS);
     const sentAt = instant(systemClock);
@@ -66,7 +66,7 @@ describe("extend", () => {
     expect(extend.mock.calls[0]?.[0]).toMatchObject([{ name: lease.name, ttlMs: TTL_MS }]);
   });
 
-  it("has time for several tries within the lease", async () => {
+  it("limits each try to a third of the time budget, so retries fit within the lease", async () => {
     const { hold, extend } = leaseFixture();
     await hold(TTL_MS).extend();
     const { budgetMs = 0, attemptMs = 0 } = extend.mock.calls[0]?.[1] ?? {};
@@ -74,7 +74,7 @@ describe("extend", () => {
     expect(attemptMs).toBeLessThanOrEqual(budgetMs / 3);
   });
 
-  it("counts from the try that was answered", async () => {
+  it("measures the new TTL from when the successful retry was sent", async () => {
     const { hold, extend } = leaseFixture();
     const lease = hold(TTL_MS);
     extend.mockImplementation(async (_, { onSend }) => {
@@ -87,7 +87,7 @@ describe("extend", () => {
     expect(await lease.extend()).toBe(9898 - 300);
   });
 
-  it("rejects with the loss instead of the network error if the lease expired meanwhile", async () => {
+  it("rejects with LockLostError instead of the network error if the lease expires during the call", async () => {
     const { hold, extend } = leaseFixture();
     extend.mockImplementation(async () => {
       vi.setSystemTime(Date.now() + TTL_MS);
@@ -96,7 +96,7 @@ describe("extend", () => {
     await expect(hold(TTL_MS).extend()).rejects.toBeInstanceOf(LockLostError);
   });
 
-  it("does not revive a lease that is released meanwhile", async () => {
+  it("rejects and doesn't revive the lease if it's released during the call", async () => {
     const { hold } = leaseFixture();
     const lease = hold(TTL_MS);
     const [extending, releasing] = await Promise.allSettled([lease.extend(), lease.release()]);
@@ -107,7 +107,7 @@ describe("extend", () => {
 });
 
 describe("release", () => {
-  it("returns lost if the store no longer has the lease before its expiry, otherwise expired", async () => {
+  it("returns 'lost' if the lease disappeared from the store early, and 'expired' if its TTL ran out", async () => {
     const { hold, release } = leaseFixture();
     release.mockResolvedValueOnce(false);
     expect(await hold(TTL_MS).release()).toBe("lost");
@@ -121,7 +121,7 @@ describe("release", () => {
   it.each([
     ["unavailable", 2],
     ["unauthorized", 1],
-  ] as const)("can be repeated after %s, of %i requests", async (code, requests) => {
+  ] as const)("can be called again after failing with %s (requests sent by the first call: %i)", async (code, requests) => {
     const { hold, release, work } = leaseFixture();
     release.mockRejectedValueOnce(new HoldfastError(code, "no"));
     const lease = hold(TTL_MS);
@@ -132,7 +132,7 @@ describe("release", () => {
     expect(await lease.release()).toBe("released");
   });
 
-  it("is tried for as long as the lease lasts, even if that was extended", async () => {
+  it("keeps retrying in the background past the original TTL if the lease was extended", async () => {
     const { hold, release, work } = leaseFixture();
     const lease = hold(TTL_MS);
     await lease.extend(10 * TTL_MS);
@@ -144,7 +144,7 @@ describe("release", () => {
     expect(release).toHaveBeenCalledOnce();
   });
 
-  it("is reported once, even if a listener of the loss releases the lease, too", async () => {
+  it("emits one released event even if an abort listener also calls release()", async () => {
     const { hold, events } = leaseFixture();
     const lease = hold(TTL_MS);
     lease.signal.addEventListener("abort", () => void lease.release());
@@ -153,7 +153,7 @@ describe("release", () => {
     expect(events).toMatchObject([{ type: "lost" }, { type: "released" }]);
   });
 
-  it("calls onEnd callbacks once, and so does a loss", async () => {
+  it("onEnd callbacks run once, whether the lease is released or lost", async () => {
     const { hold } = leaseFixture();
     const [released, lost] = [hold(TTL_MS), hold(TTL_MS)];
     const ended = vi.fn();

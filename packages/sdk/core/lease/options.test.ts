@@ -26,7 +26,7 @@ describe("parseOptions", () => {
     });
   });
 
-  it("prefers the call's options to the client's defaults, and those to the built-in ones", () => {
+  it("prefers call options over client defaults, and client defaults over built-in defaults", () => {
     const defaults = { ttlMs: 5000, waitMs: 100, renew: true, fair: false };
     expect(parse({}, defaults)).toMatchObject({ ttlMs: 5000, waitMs: 100, maxHoldMs: DAY_MS, fair: false });
     expect(parse({ ttlMs: 6000, renew: false }, defaults)).toMatchObject({
@@ -44,7 +44,7 @@ describe("parseOptions", () => {
     expect(parse({ ...options, renew: undefined }, defaults)).toEqual(parse({}, defaults));
   });
 
-  it("accepts as waitMs what is left until a deadline, and Infinity", () => {
+  it("rounds a fractional waitMs down, treats a negative value as 0, and accepts Infinity", () => {
     const values = [1234.5, 0.4, -0.1, -20, Number.POSITIVE_INFINITY];
     expect(values.map((waitMs) => parse({ waitMs }).waitMs)).toEqual([
       1234,
@@ -57,7 +57,7 @@ describe("parseOptions", () => {
       expect(() => parse({ waitMs: waitMs as number })).toThrow(/waitMs .* or Infinity/);
   });
 
-  it("limits renewal to a day by default, and to at least one TTL", () => {
+  it("defaults maxHoldMs to one day when renewing, and requires it to be at least ttlMs", () => {
     expect(parse({ renew: true }).maxHoldMs).toBe(DAY_MS);
     expect(parse({}, {}, true).maxHoldMs).toBe(DAY_MS);
     expect(parse({ renew: false }, {}, true).maxHoldMs).toBe(0);
@@ -75,12 +75,12 @@ describe("parseOptions", () => {
     expect(parse({ renew: { maxHoldMs: 60_000 } }).ttlMs).toBe(30_000);
   });
 
-  it("restores the default ttlMs if the call lifts the client's maxHoldMs", () => {
+  it("restores the default ttlMs if the call raises or removes the client's maxHoldMs", () => {
     for (const renew of [false, true, { maxHoldMs: 60_000 }])
       expect(parse({ renew }, { renew: { maxHoldMs: 2000 } }).ttlMs).toBe(30_000);
   });
 
-  it("rejects a maxHoldMs below the shortest TTL, or defaults that conflict", () => {
+  it("rejects a maxHoldMs below the minimum TTL, or a default maxHoldMs below the default ttlMs", () => {
     expect(() => parse({ renew: { maxHoldMs: 9 } })).toThrow(/^renew.maxHoldMs .* from 10 /);
     expect(() => parse({}, { ttlMs: 5000, renew: { maxHoldMs: 2000 } })).toThrow(/at least ttlMs/);
   });

@@ -16,8 +16,8 @@ function renewing() {
   return { ...bench, hold, names };
 }
 
-describe("renewal", () => {
-  it("includes all leases that are due soon in one request, and no others", async () => {
+describe("automatic lease renewal", () => {
+  it("batches only the leases that are due soon into one request", async () => {
     const { hold, names } = renewing();
     const first = hold();
     hold(600_000);
@@ -27,7 +27,7 @@ describe("renewal", () => {
     expect(names()).toEqual([[first.name, second.name]]);
   });
 
-  it("splits many leases into several requests", async () => {
+  it("renews at most 100 leases per request", async () => {
     const { hold, names } = renewing();
     for (let i = 0; i < 250; i++) hold();
     await vi.advanceTimersByTimeAsync(TTL_MS / 3 + 10);
@@ -35,7 +35,7 @@ describe("renewal", () => {
     expect(new Set(names().flat()).size).toBe(250);
   });
 
-  it("recovers from a short outage long before the lease expires, so that its holder would have time to stop", async () => {
+  it("recovers from a short outage within the first half of the TTL", async () => {
     const { hold, extend } = renewing();
     const lease = hold();
     for (let failures = 0; failures < 3; failures++)
@@ -45,19 +45,19 @@ describe("renewal", () => {
     expect(lease.remainingMs()).toBeGreaterThan(TTL_MS / 2);
   });
 
-  it("ends at maxHoldMs, however long its holder extends the lease", async () => {
+  it("caps the lease at maxHoldMs even if extend() requests more", async () => {
     const lease = leaseFixture().hold(TTL_MS, { maxHoldMs: 2 * TTL_MS });
     expect(await lease.extend(10 * TTL_MS)).toBeLessThan(2 * TTL_MS);
   });
 
-  it("begins when it makes the lease longer, after its holder has extended that by more", async () => {
+  it("sends no renewal while a manual extend() has left more than one TTL remaining", async () => {
     const { hold, extend } = renewing();
     await hold().extend(10 * TTL_MS);
     await vi.advanceTimersByTimeAsync(9 * TTL_MS);
     expect(extend).toHaveBeenCalledOnce();
   });
 
-  it("sends few requests if none is ever answered, and leaves no timer when the lease has expired", async () => {
+  it("sends at most 8 requests if the store never replies, and leaves no timers after the lease expires", async () => {
     const { hold, extend } = renewing();
     extend.mockImplementation(neverSettles);
     const lease = hold();
@@ -71,7 +71,7 @@ describe("renewal", () => {
 describe("renewal of many leases", () => {
   const lost = (events: readonly { type: string }[]) => events.filter(({ type }) => type === "lost").length;
 
-  it("renews all of them about equally often", async () => {
+  it("renews every lease about equally often", async () => {
     const { hold, names, events } = renewing();
     for (let i = 0; i < 500; i++) {
       hold(6000);
@@ -86,7 +86,7 @@ describe("renewal of many leases", () => {
     expect(Math.max(...renewals.values())).toBeLessThanOrEqual(45);
   });
 
-  it("renews the leases that expire first before the others if requests are slow", async () => {
+  it("renews the leases closest to expiry first if requests are slow", async () => {
     const { hold, extend, names, events } = renewing();
     extend.mockImplementation(async (leases, { onSend }) => {
       onSend?.();
@@ -120,7 +120,7 @@ describe("renewal of many leases", () => {
     expect(lost(events)).toBe(0);
   });
 
-  it("affects no other lease if the server refuses one", async () => {
+  it("keeps the other leases if the server rejects the renewal of one lease", async () => {
     const { hold, extend, events } = renewing();
     const leases = Array.from({ length: 300 }, () => hold());
     const refused = leases[140]?.name;
@@ -136,7 +136,7 @@ describe("renewal of many leases", () => {
     );
   });
 
-  it("sends fewer leases per request if the server refuses large ones", async () => {
+  it("keeps every lease by sending smaller batches if the server rejects large requests", async () => {
     const { hold, extend, events } = renewing();
     for (let i = 0; i < 300; i++) hold();
     extend.mockImplementation(async (rows, { onSend }) => {
@@ -151,12 +151,12 @@ describe("renewal of many leases", () => {
   describe.each([
     new HoldfastError("unavailable", "HTTP 503"),
     ...["READONLY", "OOM", "NOREPLICAS", "MISCONF"].map((line) => serverError("extend", line)),
-  ])("P15 after an outage with $message", (error) => {
+  ])("P15 after an outage with the error $message", (error) => {
     it.each([
       { count: 800, roundTrips: 1 },
       { count: 1600, roundTrips: 2 },
     ])(
-      "renews $count leases with a second and $roundTrips round trips left",
+      "renews all $count leases if 1 s plus $roundTrips round trips remain before they expire",
       async ({ count, roundTrips }) => {
         const roundTripMs = 450;
         const { hold, extend } = renewing();

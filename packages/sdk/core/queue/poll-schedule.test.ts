@@ -28,7 +28,7 @@ test("with notifications, a thousand waiters behind a renewed lease send about 2
   }
 });
 
-test("with notifications, every waiter polls at most a TTL and half a claim window after the lease", () => {
+test("with notifications, every waiter polls within one TTL plus half of claimMs after the lease expires", () => {
   fc.assert(
     fc.property(clocks, claims, claims, look, (clock, claimMs, ttlMs, state) => {
       const pauseMs = notifiedSchedule(clock, { claimMs, ttlMs }).next(state);
@@ -37,12 +37,12 @@ test("with notifications, every waiter polls at most a TTL and half a claim wind
   );
 });
 
-test("a waiter whose poll got no answer polls again before the server deletes the queue", () => {
+test("after a failed poll, a waiter polls again within 30 s, before the server deletes the queue", () => {
   const state = afterFailedPoll({ position: 500, freeInMs: 3_600_000 });
   expect(notifiedSchedule(systemClock, DEFAULTS).next(state)).toBeLessThanOrEqual(30_000);
 });
 
-test("without notifications, a waiter polls at least every half claim window, +25 %, and the first one when the lease ends", () => {
+test("without notifications, waiters poll within half of claimMs plus jitter, and the first waiter by lease expiry", () => {
   fc.assert(
     fc.property(clocks, claims, fc.boolean(), fc.array(look), (clock, claimMs, eager, looks) => {
       const pace = pollingSchedule(clock, claimMs, eager);
@@ -56,7 +56,7 @@ test("without notifications, a waiter polls at least every half claim window, +2
   );
 });
 
-test("a waiter without notifications polls less and less often, until its position changes", () => {
+test("without notifications, a waiter's polling backs off and resets when its queue position changes", () => {
   const place = fc.integer({ min: 1, max: 51 });
   fc.assert(
     fc.property(
@@ -81,7 +81,7 @@ test("a waiter without notifications polls less and less often, until its positi
   );
 });
 
-test("after its stream opened, a waiter polls within its claim window, and sooner if it is further ahead", () => {
+test("after subscribing, a waiter polls within claimMs, and sooner if it's closer to the front", () => {
   const deaf = fc.double({ min: 0, max: 1e6, noNaN: true });
   fc.assert(
     fc.property(claims, whole, deaf, (claimMs, position, deafMs) => {

@@ -45,12 +45,12 @@ function storeOver(acks: AcksOptions, ...answers: unknown[]) {
 const two: AcksOptions = { replicas: 2, timeoutMs: 300 };
 const twoFiles: AcksOptions = { ...two, fsync: true };
 
-describe("acks", () => {
+describe("restStore's acks option", () => {
   it.each<[AcksOptions, number, unknown, string[]]>([
     [two, 5000, 2, ["WAIT", "2", "300"]],
     [two, 101, 2, ["WAIT", "2", "50"]],
     [twoFiles, 5000, [1, 2], ["WAITAOF", "1", "2", "300"]],
-  ])("%j in a try of %d ms", async (acks, attemptMs, result, command) => {
+  ])("sends the matching WAIT or WAITAOF command for %j with a request timeout of %d ms", async (acks, attemptMs, result, command) => {
     const { run, sent } = storeOver(acks, [GRANTED, { result }]);
     expect(await run({ attemptMs })).toEqual({ value: GRANTED.result });
     expect(sent.map(([, next]) => next)).toEqual([command]);
@@ -62,7 +62,7 @@ describe("acks", () => {
     [twoFiles, [0, 5], 2, "2 of 3 append-only files"],
     [twoFiles, [1, 1], 2, "2 of 3 append-only files"],
     [twoFiles, "3", 0, "0 of 3 append-only files"],
-  ])("%j, answered %j: %d are too few", async (acks, result, acknowledged, text) => {
+  ])("with %j, rejects with unavailable if the wait returns %j (%d acknowledgments)", async (acks, result, acknowledged, text) => {
     const { run, sent, notices } = storeOver(acks, [GRANTED, { result }]);
     const message = expect.stringContaining(`${text} got the write within 300 ms`);
     expect(await run()).toMatchObject({ error: { name: "HoldfastError", code: "unavailable", message } });
@@ -70,7 +70,7 @@ describe("acks", () => {
     expect(sent, "nothing to repeat").toHaveLength(1);
   });
 
-  it("sends WAIT again when the server does not have the script", async () => {
+  it("sends WAIT again when it falls back from EVALSHA to EVAL", async () => {
     const unknown = { error: "NOSCRIPT No matching script. Please use EVAL." };
     const { run, sent } = storeOver(two, [unknown, { result: 2 }], [GRANTED, { result: 1 }]);
     expect(await run()).toMatchObject({ error: { code: "unavailable" } });
@@ -86,7 +86,7 @@ describe("acks", () => {
     ["ERR WAITAOF cannot be used when appendonly is disabled.", twoFiles, "refused", "appendonly yes"],
     ["NOPERM this user has no permissions to run the 'wait' command", two, "unauthorized", "WAIT"],
   ])(
-    "fails if the server refuses to wait, whatever the script returned: %s",
+    "fails regardless of the script's result if the server rejects WAIT or WAITAOF: %s",
     async (error, acks, code, text) => {
       for (const first of [GRANTED, HELD]) {
         const message = expect.stringContaining(text);
@@ -99,17 +99,17 @@ describe("acks", () => {
   it.each<[string, unknown]>([
     ["refused", [{ error: "READONLY You can't write against a read only replica." }, { result: 0 }]],
     ["unauthorized", { error: "NOAUTH" }],
-  ])("reports an error of the script like a store without acks: %s", async (code, answer) => {
+  ])("still reports an error from the script command with its usual code: %s", async (code, answer) => {
     expect(await storeOver(two, answer).run()).toMatchObject({ error: { code } });
   });
 
   it.each<[string, unknown]>([
-    ["one row", [GRANTED]],
-    ["no rows", []],
-    ["one reply", GRANTED],
-    ["rows of nothing", [{}, {}]],
+    ["only one pipeline result", [GRANTED]],
+    ["no pipeline results", []],
+    ["a single result instead of an array", GRANTED],
+    ["empty result objects", [{}, {}]],
     ["a missing reply to WAIT", [GRANTED, null]],
-    ["a server that is busy by then", [GRANTED, { error: "BUSY Redis is busy running a script." }]],
+    ["a BUSY error in reply to WAIT", [GRANTED, { error: "BUSY Redis is busy running a script." }]],
   ])("retries after an invalid reply: %s", async (_, answer) => {
     const { run, sent } = storeOver(two, answer, [GRANTED, { result: 2 }]);
     expect(await run()).toEqual({ value: GRANTED.result });
@@ -121,7 +121,7 @@ describe("acks", () => {
   it.each([
     ["unauthorized", "client|id", [[denied, denied]]],
     ["refused", "multiple connections", [ids(5, 5), ids(5, 6)]],
-  ])("needs a single connection, and checks that first: %s, %s", async (code, text, answers) => {
+  ])("rejects with %s before running the script if the single-connection check fails (%s)", async (code, text, answers) => {
     const fetch = vi.fn(async () => Response.json(answers[fetch.mock.calls.length - 1]));
     const store = restStore({ url: "https://store.invalid/db", token: "token", fetch, acks: two });
     const refusal = { code, message: expect.stringContaining(text) };
@@ -141,7 +141,7 @@ describe("acks", () => {
     [{ ...two, fsync: "yes" }, "acks.fsync"],
     [{ ...two, quorum: 2 }, 'unknown acks option "quorum"'],
     [null, "acks options must be an object"],
-  ])("P12 %j is refused at once", (acks, text) => {
+  ])("P12 restStore throws invalid-argument for the acks value %j", (acks, text) => {
     const options = { url: "https://store.invalid", token: "token", acks: acks as AcksOptions };
     expect(() => restStore(options)).toThrow(
       expect.objectContaining({ code: "invalid-argument", message: expect.stringContaining(text) }),

@@ -31,7 +31,7 @@ function server() {
 
 const names = (from: number, count: number) => Array.from({ length: count }, (_, i) => `c${from + i}`);
 
-it("sends 32 commands at once, and those that wait together with the next answer", async () => {
+it("batchRequests sends 32 commands immediately and batches further commands until a response arrives", async () => {
   const { requests, call } = server();
   const calls = names(0, 150).map((name) => call(name));
   expect(requests.map(({ commands }) => commands)).toEqual(names(0, 32).map((name) => [name]));
@@ -45,7 +45,7 @@ it("sends 32 commands at once, and those that wait together with the next answer
   expect(await Promise.all(calls)).toEqual(names(0, 150).map((result) => [{ result }]));
 });
 
-it("does not wait for a silent server, or for a fetch that ignores its signal", async () => {
+it("batchRequests stops waiting for in-flight requests after 100 ms or when their callers abort", async () => {
   const { requests, call } = server();
   const callers = names(0, 32).map((name) => {
     const caller = new AbortController();
@@ -60,7 +60,7 @@ it("does not wait for a silent server, or for a fetch that ignores its signal", 
   expect(requests[33]?.commands).toEqual(["next"]);
 });
 
-it("does not send commands whose callers have given up, and aborts a request without callers", async () => {
+it("batchRequests skips aborted commands and aborts a batch only when all its callers have aborted", async () => {
   const { requests, call } = server();
   for (const name of names(0, 32)) void call(name);
   const callers = ["a", "b", "c"].map((name) => {
@@ -77,7 +77,7 @@ it("does not send commands whose callers have given up, and aborts a request wit
   expect(requests[32]?.signal.aborted).toBe(true);
 });
 
-it("gives each caller the refusal of the whole request, and keeps a script and its WAIT together", async () => {
+it("batchRequests passes a batch-wide error to every caller and keeps a script and its WAIT together", async () => {
   const { requests, send, call } = server();
   for (const name of names(0, 32)) void call(name);
   const calls = [call("a"), call("b")];
@@ -95,7 +95,7 @@ it("gives each caller the refusal of the whole request, and keeps a script and i
   expect(await pair).toEqual([{ result: "script" }, { result: "WAIT" }]);
 });
 
-it("keeps a shared request below a megabyte, and sends a larger command alone", async () => {
+it("batchRequests keeps each batch under 1 MB and sends a larger command alone", async () => {
   const { requests, send, call } = server();
   for (const name of names(0, 32)) void call(name);
   const signal = () => new AbortController().signal;
@@ -112,9 +112,9 @@ it("keeps a shared request below a megabyte, and sends a larger command alone", 
 });
 
 it.each([
-  ["an error", async (): Promise<SendOutcome[]> => [{ error: "ERR failed to parse command" }]],
-  ["a status", () => Promise.reject(new HoldfastError("refused", "the store answered HTTP 400"))],
-])("a command for which a whole request is refused with %s fails alone", async (_, refuse) => {
+  ["an error reply", async (): Promise<SendOutcome[]> => [{ error: "ERR failed to parse command" }]],
+  ["HTTP 400", () => Promise.reject(new HoldfastError("refused", "the store answered HTTP 400"))],
+])("batchRequests fails only the command that caused its whole batch to be rejected with %s", async (_, refuse) => {
   const send = batchRequests(clock, async (commands) =>
     commands.some(([name]) => name === "c50") ? refuse() : commands.map(([result = ""]) => ({ result })),
   );

@@ -6,16 +6,16 @@ import type { SendCommand } from "./deprecated.ts";
 import type { Subscribe } from "./store.ts";
 
 /** A custom store as documented for the first release. */
-describe("a custom store made without createStore", () => {
+describe("deprecated helpers for custom stores that don't use createStore", () => {
   const acks = { replicas: 1, timeoutMs: 100, onTooFew: "fail", fsync: false } as const;
 
-  it("runs its scripts", async () => {
+  it("createScriptRunner falls back to EVAL if the script isn't cached", async () => {
     const send: SendCommand = async ([command]) =>
       command === "EVALSHA" ? { error: "NOSCRIPT No matching script." } : { result: [command ?? ""] };
     expect(await core.createScriptRunner()(send, acquireScript, ["key"], ["mutex"])).toEqual(["EVAL"]);
   });
 
-  it("sends WAIT after them if it has acks, as options or as returned by parseStoreTiming", async () => {
+  it("createScriptRunner sends WAIT after a script, given raw acks options or those from parseStoreTiming", async () => {
     for (const given of [acks, core.parseStoreTiming("store", { acks }).acks]) {
       const behind: unknown[] = [];
       const send: SendCommand = async (_command, second) => {
@@ -30,7 +30,7 @@ describe("a custom store made without createStore", () => {
     }
   });
 
-  it("does not treat a notification as an acknowledged grant", async () => {
+  it("unproven() keeps a notification from counting as an acknowledged grant if acks are enabled", async () => {
     const onMessage = vi.fn();
     const listen: Subscribe = async (_channel, onMessage) => {
       onMessage("granted nonce 5 1000 30000");
@@ -43,7 +43,7 @@ describe("a custom store made without createStore", () => {
     expect(core.unproven(acks, undefined)).toBeUndefined();
   });
 
-  it("subtracts the time that has passed from a budget, if there is one", () => {
+  it("spent() subtracts the elapsed time from budgetMs, if it's set", () => {
     const clock = { ...core.systemClock, now: () => 1300, wall: () => 1300 };
     const from = instant({ ...clock, now: () => 1000, wall: () => 1000 });
     const { signal } = new AbortController();
@@ -51,14 +51,14 @@ describe("a custom store made without createStore", () => {
     expect(core.spent(clock, from, { signal })).toStrictEqual({ signal });
   });
 
-  it("can tell whether a server refuses temporarily", () => {
+  it("isBusy() is true for LOADING, but not for NOPERM, ERR, or OOM", () => {
     const lines = ["LOADING Redis is loading", "NOPERM no", "ERR wrong", "OOM full"];
     expect(lines.filter(core.isBusy)).toEqual(["LOADING Redis is loading"]);
   });
 });
 
 it.each([0, "", false, null, undefined])(
-  "within returns the result %j, which is no timeout",
+  "within() returns the falsy result %j instead of treating it as a timeout",
   async (result) => {
     expect(await core.within(core.systemClock, 5000, {}, async () => result)).toBe(result);
   },

@@ -8,7 +8,7 @@ function named(name: string, message: string, rest: object = {}): Error {
   return Object.assign(new Error(message), { name, ...rest });
 }
 
-describe("network failures are retried, with the error as cause", () => {
+describe("fetchFailure with a network error", () => {
   it.each([
     ["Node", new TypeError("fetch failed", { cause: { code: "ECONNREFUSED" } })],
     ["Chromium", new TypeError("Failed to fetch")],
@@ -18,15 +18,15 @@ describe("network failures are retried, with the error as cause", () => {
     ["Deno", new TypeError("error sending request for url (https://db.example/)")],
     ["Bun", named("Error", "Unable to connect.", { code: "ConnectionRefused" })],
     ["workerd", new Error("Network connection lost.")],
-    ["workerd inside", new Error("internal error; reference = abc")],
+    ["workerd (internal error)", new Error("internal error; reference = abc")],
     ["node-fetch", named("FetchError", "request to https://db.example/ failed", { code: "ENOTFOUND" })],
-    ["a time limit of its own", new DOMException("The operation was aborted due to timeout", "TimeoutError")],
-  ])("%s", (_, error) => {
+    ["a custom fetch timeout", new DOMException("The operation was aborted due to timeout", "TimeoutError")],
+  ])("marks the error from %s as retryable and keeps it as the cause", (_, error) => {
     expect(fetchFailure(error, SENT)).toMatchObject({ retry: "network", cause: error });
   });
 });
 
-it("an unreachable host may need a proxy, which Node uses only if told to", () => {
+it("fetchFailure suggests NODE_USE_ENV_PROXY=1 for ENOTFOUND if HTTPS_PROXY is set", () => {
   const failed = (code: string) =>
     fetchFailure(new TypeError("fetch failed", { cause: { code } }), SENT).text;
   onTestFinished(() => void vi.unstubAllEnvs());
@@ -39,36 +39,36 @@ it("an unreachable host may need a proxy, which Node uses only if told to", () =
   expect(failed("ECONNRESET")).toBe("the connection failed (ECONNRESET)");
 });
 
-describe("other errors are rethrown unchanged", () => {
+describe("fetchFailure with a non-network error", () => {
   it.each([
-    ["Next.js: a dynamic page", named("Error", "no-store fetch", { digest: "DYNAMIC_SERVER_USAGE" })],
-    ["Next.js: a connection()", named("Error", "lost connection", { digest: "HANGING_PROMISE_REJECTION" })],
-    ["Next.js: a static export", named("StaticGenBailoutError", "Page", { code: "NEXT_STATIC_GEN_BAILOUT" })],
-    ["workerd: outside a handler", new Error("Disallowed operation called within global scope.")],
-    ["workerd: of another request", new Error("Cannot perform I/O on behalf of a different request.")],
-    ["workerd: no requests left", new Error("Too many subrequests.")],
-    ["Deno: no permission", named("NotCapable", 'Requires net access to "db.example:443"')],
-    ["no such name", new ReferenceError("fetch is not defined")],
-    ["a bug in one's own fetch", new TypeError("Cannot read properties of undefined (reading 'ok')")],
-    ["the same in Safari", new TypeError("undefined is not an object (evaluating 'x.ok')")],
+    ["dynamic server usage in Next.js", named("Error", "no-store fetch", { digest: "DYNAMIC_SERVER_USAGE" })],
+    ["a hanging promise rejection in Next.js", named("Error", "lost connection", { digest: "HANGING_PROMISE_REJECTION" })],
+    ["a static generation bailout in Next.js", named("StaticGenBailoutError", "Page", { code: "NEXT_STATIC_GEN_BAILOUT" })],
+    ["I/O outside a handler in workerd", new Error("Disallowed operation called within global scope.")],
+    ["I/O on behalf of another request in workerd", new Error("Cannot perform I/O on behalf of a different request.")],
+    ["too many subrequests in workerd", new Error("Too many subrequests.")],
+    ["a missing network permission in Deno", named("NotCapable", 'Requires net access to "db.example:443"')],
+    ["an undefined fetch", new ReferenceError("fetch is not defined")],
+    ["a bug in a custom fetch", new TypeError("Cannot read properties of undefined (reading 'ok')")],
+    ["a bug in a custom fetch in Safari", new TypeError("undefined is not an object (evaluating 'x.ok')")],
     ["an invalid URL", new TypeError("Invalid URL", { cause: { code: "ERR_INVALID_URL" } })],
-  ])("%s", (_, error) => {
+  ])("rethrows the error for %s", (_, error) => {
     expect(() => fetchFailure(error, SENT)).toThrow(error);
   });
 });
 
-describe("errors that contain a secret are hidden", () => {
+describe("fetchFailure's protection of secrets", () => {
   it.each([
-    ["the token in its text", new TypeError(`fetch failed: Bearer ${SENT.token}`)],
+    ["has the token in its message", new TypeError(`fetch failed: Bearer ${SENT.token}`)],
     [
-      "the token below it",
+      "has the token nested in its cause",
       new Error("no network failure", { cause: { request: { headers: new Headers({ a: SENT.token }) } } }),
     ],
-    ["the owner", new Error(`no network failure: ${OWNER}`)],
-    ["the request", named("AxiosError", "failed", { config: SENT })],
-    ["too many parts to check", named("Error", "failed", { socket: { buffer: Array(1000).fill(0) } })],
-    ["the request itself, thrown", SENT],
-  ])("%s", (_, error) => {
+    ["contains the lease's owner token", new Error(`no network failure: ${OWNER}`)],
+    ["has the request attached", named("AxiosError", "failed", { config: SENT })],
+    ["is too large to search for secrets", named("Error", "failed", { socket: { buffer: Array(1000).fill(0) } })],
+    ["is the request object itself", SENT],
+  ])("substitutes a generic network failure for an error that %s", (_, error) => {
     expect(fetchFailure(error, SENT)).toEqual({
       retry: "network",
       text: "the connection failed",
@@ -76,18 +76,18 @@ describe("errors that contain a secret are hidden", () => {
     });
   });
 
-  it("does not search for a token of a few letters, which any text may contain", () => {
+  it("doesn't treat a very short token as a secret, because any message could contain it", () => {
     const error = named("Error", "Dynamic server usage: no-store fetch", { digest: "DYNAMIC_SERVER_USAGE" });
     expect(() => fetchFailure(error, { token: "s", body: "[]" })).toThrow(error);
   });
 
-  it("does not treat names as secrets, since frameworks put them into messages", () => {
+  it("doesn't treat lock names as secrets, because frameworks include them in messages", () => {
     const error = new Error("Route /invoice-reconciliation is dynamic");
     expect(() => fetchFailure(error, { token: "", body: '["invoice-reconciliation"]' })).toThrow(error);
   });
 });
 
-it("any error while reading a response is a network failure", () => {
+it("networkFailure marks even an unrecognized error as retryable and keeps it as the cause", () => {
   const error = new Error("whatever");
   expect(networkFailure(error, SENT)).toMatchObject({ retry: "network", cause: error });
 });

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { noDatabaseError } from "./not-configured.ts";
 
-it("names the option env in a Deno without process, unless it was given", () => {
+it("the missing database error suggests the env option in Deno without `process`, unless env was passed", () => {
   vi.stubGlobal("Deno", {}).stubGlobal("process", undefined);
   const [without, given] = [undefined, {}].map((env) => noDatabaseError("createOnce", env).message);
   vi.unstubAllGlobals();

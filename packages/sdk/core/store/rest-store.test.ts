@@ -40,7 +40,7 @@ function storeOver(answers: (() => Response | Promise<Response>)[], options: Par
 }
 
 describe("restStore", () => {
-  it("sends one command with the token in a POST that no cache answers, and returns its result", async () => {
+  it("sends a command as an uncached POST with the bearer token and returns its result", async () => {
     const { run, sent } = storeOver([() => ok([1, "a", null])]);
     expect(await run()).toEqual({ value: [1, "a", null] });
     expect(sent).toMatchObject([
@@ -52,7 +52,7 @@ describe("restStore", () => {
     ]);
   });
 
-  it("sends the sync token of the previous response, so that a replica has its writes", async () => {
+  it("sends the latest sync token it received, so replicas include its earlier writes", async () => {
     const { run, sent } = storeOver([() => ok(1, { headers: { "upstash-sync-token": "s1" } }), () => ok(1)]);
     await run();
     await run();
@@ -80,36 +80,36 @@ describe("restStore", () => {
       "ERR This database has reached current Fixed plan limits.",
       "ERR This database has been suspended for exceeding the defined budget limit.",
       "ERR max requests limit exceeded. Limit: 500000, Usage: 500000.",
-    ])("reports a used-up plan in the server's words: %s", async (error) => {
+    ])("reports a quota error that includes the server's message: %s", async (error) => {
       const { run } = storeOver([() => Response.json({ error }, { status })]);
       const message = expect.stringContaining(error.replace("ERR ", ""));
       expect(await run()).toMatchObject({ error: { code: "refused", reason: "quota", message } });
     });
   });
 
-  it.each([400, 401, 403, 413, 429])("keeps the words of HTTP %i, without secrets", async (status) => {
+  it.each([400, 401, 403, 413, 429])("includes the server's message from an HTTP %i response, with secrets redacted", async (status) => {
     const line = "OOM ask support about Bearer secret-token and 'argument'";
     const { run } = storeOver([() => Response.json({ error: line }, { status })]);
     const { error } = (await run()) as { error: Error };
     expect(error.message).toContain("OOM ask support about Bearer … and …");
   });
 
-  describe.each([200, 400, 401, 403, 413, 429, 502])("in the HTTP %i of a proxy", (status) => {
-    it.each(["cannot connect to", "WRONGPASS for"])("does not quote the password after %s", async (words) => {
+  describe.each([200, 400, 401, 403, 413, 429, 502])("with an HTTP %i response from a proxy", (status) => {
+    it.each(["cannot connect to", "WRONGPASS for"])("omits the password of a Redis URL that follows '%s' in the error", async (words) => {
       const error = `${words} redis://default:hunter2pw@db.internal:6379`;
       const { run } = storeOver([() => Response.json({ error }, { status })]);
       expect(await run()).toMatchObject({ error: { message: expect.not.stringContaining("hunter2pw") } });
     });
   });
 
-  describe.each([400, 401, 403, 413, 429])("a renamed error with HTTP %i", (status) => {
+  describe.each([400, 401, 403, 413, 429])("with a WRONGPASS error in an HTTP %i response", (status) => {
     it.each([
       "redis://db:6379?password=hunter",
       "default:hunter@db",
       "host=db auth=hunter",
       "password hunter",
       '"a hunter b"',
-    ])("is quoted only up to %s", async (value) => {
+    ])("redacts the credentials in %s from the error message", async (value) => {
       const { run } = storeOver([
         () => Response.json({ error: `WRONGPASS cannot use ${value}` }, { status }),
       ]);
@@ -119,7 +119,7 @@ describe("restStore", () => {
     });
   });
 
-  it.each([200, 400, 403, 429])("waits out a temporary rate limit with HTTP %i", async (status) => {
+  it.each([200, 400, 403, 429])("retries a temporary rate limit error with HTTP %i after Retry-After, then rejects with unavailable", async (status) => {
     const error = "Your database has been temporarily rate-limited";
     const { run, retries } = storeOver([
       () => Response.json({ error }, { status, headers: { "retry-after": "1" } }),
@@ -156,7 +156,7 @@ describe("restStore", () => {
     expect(await run({ budgetMs: 1000 })).toMatchObject({ error: { code: "unavailable" } });
   });
 
-  it("calls the platform's fetch without a receiver", async () => {
+  it("calls the global fetch without binding `this` to another object", async () => {
     const receivers: unknown[] = [];
     vi.stubGlobal("fetch", function (this: unknown) {
       receivers.push(this);
@@ -168,14 +168,14 @@ describe("restStore", () => {
     expect(receivers.every((receiver) => receiver === undefined || receiver === globalThis)).toBe(true);
   });
 
-  it("rethrows errors of fetch that are not network failures, after one try", async () => {
+  it("rethrows non-network errors from fetch without retrying", async () => {
     const dynamic = Object.assign(new Error("Dynamic server usage"), { digest: "DYNAMIC_SERVER_USAGE" });
     const { run, sent } = storeOver([() => Promise.reject(dynamic)]);
     expect(await run()).toEqual({ error: dynamic });
     expect(sent).toHaveLength(1);
   });
 
-  it("reports a missing fetch, and uses one that is defined later", async () => {
+  it("rejects if there's no global fetch, and works once fetch is defined", async () => {
     vi.stubGlobal("fetch", undefined);
     try {
       const { run } = storeOver([], { fetch: undefined as never });
@@ -195,12 +195,12 @@ describe("restStore", () => {
     "http://redis-http",
     "http://10.0.0.7",
     "http://srh.internal",
-  ])("accepts %s, for development and private networks", (url) => {
+  ])("accepts the unencrypted local or private URL %s", (url) => {
     expect(() => restStore({ url, token: "token" })).not.toThrow();
   });
 });
 
-it("opens at most 500 streams at a time, so that thousands of latches leave room for requests", async () => {
+it("restListen opens at most 500 streams at a time, leaving connections free for other requests", async () => {
   const fetch = vi.fn<typeof globalThis.fetch>(async () => new Response(new ReadableStream({})));
   const listen = restListen(fetch, "https://store.invalid", "token");
   const events = { ready: vi.fn(), heard: vi.fn() };

@@ -32,7 +32,7 @@ test.each([
   [true, "flagged"],
   [false, "plain"],
 ])(
-  "many calls at once need no more requests to load a script than one call (a server that knows the flag: %s)",
+  "concurrent calls share the requests that load a script (server supports allow-key-locking: %s)",
   async (knowsFlag, digest) => {
     const { commands, fetch } = server({ knowsFlag });
     const store = restStore({ url: "https://store.invalid", token: "token", fetch });
@@ -47,13 +47,13 @@ test.each([
   },
 );
 
-test("Kvrocks, which refuses the flag in other words, gets the script without it", async () => {
+test("a script is resent without allow-key-locking if Kvrocks rejects the flag", async () => {
   const { commands, fetch } = server({ refusal: "ERR Unknown flag given: allow-key-locking" });
   expect(await run("https://kvrocks.invalid", fetch)).toBe(1);
   expect(commands).toEqual(["EVALSHA flagged", "EVAL flagged", "EVALSHA plain", "EVAL plain"]);
 });
 
-test("calls do not wait for each other once the script is known, and one sends it again after a restart", async () => {
+test("calls to a loaded script are sent concurrently, and only one resends the source after a cache flush", async () => {
   const { commands, fetch, flush } = server({ knowsFlag: true });
   const store = restStore({ url: "https://store.invalid", token: "token", fetch });
   await store.run(script, [], []);
@@ -65,7 +65,7 @@ test("calls do not wait for each other once the script is known, and one sends i
   expect(commands.filter((command) => command.startsWith("EVAL "))).toHaveLength(1);
 });
 
-test("a call sends the source itself if the one that did so gets no answer", async () => {
+test("a waiting call sends the script source itself if another call's EVAL gets no reply", async () => {
   const { fetch } = server();
   let lost = 0;
   const silent: typeof fetch = (url, init) =>
@@ -82,7 +82,7 @@ test("a call sends the source itself if the one that did so gets no answer", asy
   }
 });
 
-test("one of many calls sends the source, also if the first request is slow", async () => {
+test("only one concurrent call sends the script source, even if the first request is slow", async () => {
   const { commands, fetch } = server({ knowsFlag: true });
   let requests = 0;
   const slowAtFirst: typeof fetch = async (url, init) => {
@@ -95,7 +95,7 @@ test("one of many calls sends the source, also if the first request is slow", as
   expect(commands.filter((command) => command.startsWith("EVAL "))).toHaveLength(1);
 });
 
-test("stores for the same URL share what the first one found out, unless they have a fetch of their own", async () => {
+test("stores with the same URL share the detected allow-key-locking support, unless they use a custom fetch", async () => {
   const { commands, fetch } = server();
   vi.stubGlobal("fetch", fetch);
   try {
@@ -115,7 +115,7 @@ test("stores for the same URL share what the first one found out, unless they ha
   }
 });
 
-test("on Upstash, WAIT covers every connection, so acks need not ask for ids", () => {
+test("traitsOf reports that WAIT covers all connections on Upstash, but not on a lookalike host", () => {
   expect(traitsOf("https://eu1-db.upstash.io/").joined).toBe(true);
   expect(traitsOf("https://upstash.io.example/").joined).toBe(false);
 });

@@ -36,21 +36,21 @@ describe("serverError", () => {
     ["constructor", "unavailable", "unknown error"],
     ["", "unavailable", "unknown error"],
     ...LINES,
-  ])("%s is %s", (line, code, text) => {
+  ])("maps '%s' to the code %s", (line, code, text) => {
     const error = serverError("acquire", line);
     expect(error).toMatchObject({ name: "HoldfastError", code });
     expect(error.message).toContain(text);
   });
 
-  describe.each(inScript)("in a script, as reported by %s", (_, wrap) => {
-    it.each(LINES)("%s is %s", (line, code, text) => {
+  describe.each(inScript)("for an error inside a script, in the format used by %s", (_, wrap) => {
+    it.each(LINES)("maps '%s' to the code %s", (line, code, text) => {
       const error = serverError("acquire", wrap(line));
       expect(error).toMatchObject({ code });
       expect(error.message).toContain(text);
     });
   });
 
-  it("names script and error code, and nothing else of the line", () => {
+  it("includes the script name and Redis error code, but not the rest of the server's message", () => {
     const { message } = serverError("acquire", "OOM near secret-key");
     expect(message).toContain('"acquire" failed (OOM)');
     expect(message).not.toContain("secret");
@@ -89,7 +89,7 @@ describe("serverError", () => {
       "to use publish;",
     ],
     ["ERR ACL failure in script: User app has no permissions to access the 'secret' channel", "a channel;"],
-  ])("%s names the missing right, but no key or channel", (line, text) => {
+  ])("describes the missing permission without revealing key or channel names: %s", (line, text) => {
     const error = serverError("acquire", line);
     expect(error).toMatchObject({ code: "unauthorized" });
     expect(error.message).toMatch(/\(NOPERM\): the token or user isn't allowed to use /);
@@ -102,11 +102,11 @@ describe("serverError", () => {
     ["OOM command not allowed", false],
     ["ERR ACL failure in script: User app has no permissions to run the 'publish' command", true],
     ["NOPERM this user has no permissions to run the 'eval' command", false],
-  ])("%s may leave something to release: %s", (line, mayLeave) => {
+  ])("treats '%s' as possibly leaving a lock to release: %s", (line, mayLeave) => {
     expect(serverError("acquire", line) instanceof UnacknowledgedError).toBe(mayLeave);
   });
 
-  it("keys in several slots have an error class of their own", () => {
+  it("returns a CrossSlotError for a CROSSSLOT reply", () => {
     const line = "CROSSSLOT Keys in request don't hash to the same slot";
     expect(serverError("extend", line)).toBeInstanceOf(CrossSlotError);
     expect(serverError("extend", "ERR unknown command")).not.toBeInstanceOf(CrossSlotError);
@@ -122,7 +122,7 @@ describe("combineOutcomes", () => {
     "MASTERDOWN x",
     "READONLY Writes are temporarily rejected due to server upgrade",
     "ERR Error running script: execution timed out",
-  ])("%s is temporary: the request is retried for as long as the caller waits", (error) => {
+  ])("retries the temporary error '%s' for as long as the caller waits", (error) => {
     expect(combineOutcomes([{ error }])).toEqual({ retry: "busy", otherwise: [{ error }] });
   });
 
@@ -131,7 +131,7 @@ describe("combineOutcomes", () => {
     "ERR ACL failure in script: User app has no permissions to run the 'publish' command",
     "BUSYGROUP x",
     "",
-  ])("%s may leave a partial write: the request is retried a few times", (error) => {
+  ])("retries '%s' a limited number of times, because it may have left a partial write", (error) => {
     expect(combineOutcomes([{ error }])).toEqual({ retry: "status", otherwise: [{ error }] });
   });
 
@@ -140,11 +140,11 @@ describe("combineOutcomes", () => {
     "OOM x",
     "ERR max requests limit exceeded",
     "ERR Unexpected flag in script shebang: allow-key-locking",
-  ])("%s is final: the request is not retried", (error) => {
+  ])("doesn't retry '%s'", (error) => {
     expect(combineOutcomes([{ error }])).toEqual({ answer: [{ error }] });
   });
 
-  it("a refused second command is an answer, unless the server is busy", () => {
+  it("returns an error from the second command without retrying, unless the server is busy", () => {
     const reply = { result: 1 };
     const refused = { error: "ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled." };
     expect(combineOutcomes([reply, refused])).toEqual({ answer: [reply, refused] });

@@ -14,7 +14,7 @@ afterEach(() => void vi.unstubAllGlobals());
 
 const request = (headers: Record<string, string>) => new Request("https://app.example/report", { headers });
 
-it("fromCloudflare returns the minute and the schedule, with weekdays from 1", () => {
+it("fromCloudflare rounds the scheduled time down to the minute and uses the Cloudflare cron dialect", () => {
   const scheduledTime = Date.UTC(2026, 10, 23, 9);
   expect(fromCloudflare({ scheduledTime: scheduledTime + 37_000, cron: "0 9 * * 2-6" })).toEqual({
     occurrence: new Date(scheduledTime),
@@ -40,7 +40,7 @@ describe("fromVercel", () => {
     metadata: { execution: "exec_1" },
   };
 
-  it("returns the scheduled time without the start delay, and the execution", () => {
+  it("returns the job name, scheduled time, and execution ID from a request or a run object", () => {
     expect(fromVercel(request(SCHEDULE))).toEqual(run);
     const told = { name: "report", executionId: "exec_1", scheduledAt: new Date("2026-11-16T18:00:00Z") };
     expect(fromVercel(told)).toEqual(run);
@@ -48,7 +48,7 @@ describe("fromVercel", () => {
     expect(fromVercel(tenant)).toEqual({ ...run, job: "tenant-7/report" });
   });
 
-  it("compiles as the options of cron.run, with or without a job name before it", () => {
+  it("returns a value that type-checks as cron.run options, even when spread after a job name", () => {
     const told: VercelRun = { name: "report", executionId: "exec_1", scheduledAt: run.occurrence };
     // biome-ignore lint/suspicious/noExplicitAny: many routes don't type their request.
     const untyped: any = request(SCHEDULE);
@@ -63,7 +63,7 @@ describe("fromVercel", () => {
     for (const options of calls) expect(options).toMatchObject(run);
   });
 
-  it("returns the expression of an older cron job, and nothing for a manual request", () => {
+  it("returns the schedule for a legacy cron request and no options for a manual request", () => {
     expect(fromVercel(request({ "x-vercel-cron-schedule": "0 3 * * *" }))).toEqual({
       schedule: "0 3 * * *",
       firedBy: "0 3 * * *",
@@ -89,7 +89,7 @@ describe("fromVercel", () => {
     ["* * * * *", "12:30:58", "12:30"],
     ["0,1 * * * *", "12:00:58", "12:00"],
     ["*/59 * * * *", "12:59:58", "12:59"],
-  ])("counts an older cron job %s that starts at %s for %s", (expression, startsAt, time) => {
+  ])("assigns a legacy cron job with schedule %s that starts at %s to the %s occurrence", (expression, startsAt, time) => {
     const options = { ...fromVercel(request({ "x-vercel-cron-schedule": expression })), job: "report" };
     const { occurrence } = identify(options, Date.parse(`2026-11-16T${startsAt}Z`));
     expect(occurrence.id).toBe(`2026-11-16T${time}:00.000Z`);
@@ -102,7 +102,7 @@ describe("fromEventBridge", () => {
     ["arn:aws:events:eu-central-1:123456789012:rule/report", "report"],
     ["arn:aws:scheduler:eu-central-1:123456789012:schedule/default/report", "default/report"],
     ["arn:aws-cn:scheduler:cn-north-1:123456789012:schedule/billing/report", "billing/report"],
-  ])("%s is the job %s", (arn, job) => {
+  ])("maps the ARN %s to the job name %s", (arn, job) => {
     expect(fromEventBridge({ time, resources: [arn] })).toEqual({ job, occurrence: time });
   });
 
@@ -111,12 +111,12 @@ describe("fromEventBridge", () => {
     [{ time, resources: ["arn:aws:s3:::bucket"] }],
     [{ time: "", resources: ["arn:aws:events:eu-central-1:123456789012:rule/report"] }],
     [{}],
-  ])("%j is refused, and the error shows the needed input of a schedule", (event) => {
+  ])("throws an error that shows the required schedule input for the invalid event %j", (event) => {
     expect(() => fromEventBridge(event as never)).toThrow(/<aws.scheduler.scheduled-time>/);
   });
 });
 
-it("fromQStash returns the schedule and the message", () => {
+it("fromQStash uses the schedule ID as the job name and the message ID as the occurrence", () => {
   const id = { "upstash-message-id": "msg_1" };
   const scheduled = request({ ...id, "upstash-schedule-id": "scd_1" });
   expect(fromQStash(scheduled, "report")).toEqual({ job: "scd_1", occurrence: "msg_1" });
@@ -125,7 +125,7 @@ it("fromQStash returns the schedule and the message", () => {
   expect(() => fromQStash(request({}), "report")).toThrow(/is this request from QStash/);
 });
 
-it("fromDeno names a separate job for each branch of Deno Deploy", () => {
+it("fromDeno adds the branch to the job name on Deno Deploy, except in production", () => {
   const jobIn = (timeline: () => string | undefined) => {
     const get = (name: string) => (name === "DENO_TIMELINE" ? timeline() : "another variable");
     vi.stubGlobal("Deno", { env: { get } });

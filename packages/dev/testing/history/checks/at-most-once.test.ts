@@ -2,11 +2,11 @@ import { describe, expect, it } from "vitest";
 import type { HistoryEvent } from "../events.ts";
 import { a1, b1, fault, of, server, verdict } from "../test-support/event-builders.ts";
 
-describe("the check `once`", () => {
+describe("the `once` history check", () => {
   const check = (...events: HistoryEvent[]) => verdict("once", [a1.asks(0), ...events]);
   const attempt = (id: string) => ({ attempt: id });
 
-  it("reports a call that is granted twice, or after it failed", () => {
+  it("reports a call that is granted the lock twice or after it failed", () => {
     const grant = a1.granted(20, 90, 1);
     expect(check(grant)).toEqual([]);
     expect(check(grant, grant)).toEqual(["op a1 (client a) was granted the lock twice"]);
@@ -15,7 +15,7 @@ describe("the check `once`", () => {
     ]);
   });
 
-  it("reports an attempt with two fences, unless the server lost data", () => {
+  it("reports an attempt that gets two fencing tokens, unless the server lost data", () => {
     const first = server(10, [a1.holds(50, 1, attempt("i"))]);
     const again = (id: string) => server(70, [a1.holds(90, 2, attempt(id))]);
     expect(check(first, server(60, []), again("i"))).toEqual([
@@ -25,14 +25,14 @@ describe("the check `once`", () => {
     expect(check(first, fault(60, "exclusion"), server(60, []), again("i"))).toEqual([]);
   });
 
-  it("accepts a second grant after `remembered` other grants", () => {
+  it("accepts a repeated grant after enough other grants for the server to forget the first", () => {
     const others = Array.from({ length: 3 }, (_, i) => server(20 + i, [of(`b${i}`).holds(90, 2 + i)]));
     const events = [server(10, [a1.holds(90, 1)]), ...others, server(70, [a1.holds(90, 9)])];
     expect(verdict("once", events, { remembered: 3 })).toEqual([]);
     expect(verdict("once", events, { remembered: 4 })).toHaveLength(1);
   });
 
-  it("reports two holders of one operation, but no extension", () => {
+  it("reports a call that holds two leases at once, but doesn't count an extension as a second lease", () => {
     const twice = (until: number) => {
       const holders = [a1.holds(until, 1, attempt("i")), a1.holds(90, 2, attempt("ii"))];
       const states = [server(10, holders.slice(0, 1)), server(50, holders)];
@@ -43,7 +43,7 @@ describe("the check `once`", () => {
     expect(check(server(10, [a1.holds(50, 1)]), server(30, [a1.holds(80, 1)]), server(80, []))).toEqual([]);
   });
 
-  it("reports two queue entries of one operation, or one of a holder", () => {
+  it("reports a call that is queued twice, or is queued while it holds the lock", () => {
     expect(check(server(10, [], ["a1"]), server(20, [], ["a1", "b1", "a1"]))).toEqual([
       'op a1 (client a) waits for "x" at 20 though it already waits for it',
     ]);
@@ -54,13 +54,13 @@ describe("the check `once`", () => {
   });
 });
 
-describe("the check `withdrawals`", () => {
+describe("the `withdrawals` history check", () => {
   const check = (...events: HistoryEvent[]) =>
     verdict("withdrawals", [a1.asks(0), b1.asks(0), a1.unknown(10), ...events]);
   const held = server(5, [a1.holds(100, 1)]);
   const late = server(30, [a1.holds(100, 1)]);
 
-  it("reports a cancellation without an effect", () => {
+  it("reports a canceled attempt that still holds the lock or is still queued", () => {
     expect(check(held, server(20, []), a1.withdrawn(20), server(30, [], ["b1"]))).toEqual([]);
     expect(check(held, a1.withdrawn(20), server(30, []))).toEqual([
       'op a1 (client a) had its request for "x" canceled at 20, but still holds the lock at 20',
@@ -70,14 +70,14 @@ describe("the check `withdrawals`", () => {
     ]);
   });
 
-  it("reports a cancelled attempt that a late request restores, unless the server lost data", () => {
+  it("reports a canceled attempt that a late request restores, unless the server lost data", () => {
     expect(check(a1.withdrawn(20), late)).toEqual([
       'op a1 (client a) had its request for "x" canceled at 20, but still holds the lock at 30',
     ]);
     expect(check(a1.withdrawn(20), fault(25, "exclusion"), late)).toEqual([]);
   });
 
-  it("accepts another attempt of the operation", () => {
+  it("accepts a grant to a new attempt of the same call after a cancellation", () => {
     const first = { ...a1.withdrawn(20), attempt: "1" } as HistoryEvent;
     expect(check(first, server(30, [a1.holds(100, 1, { attempt: "2" })]))).toEqual([]);
     expect(check(first, server(30, [a1.holds(100, 1, { attempt: "1" })]))).toHaveLength(1);

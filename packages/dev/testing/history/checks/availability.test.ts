@@ -2,48 +2,48 @@ import { describe, expect, it } from "vitest";
 import type { Fault, HistoryEvent } from "../events.ts";
 import { a1, fault, verdict } from "../test-support/event-builders.ts";
 
-describe("the check `outages`", () => {
+describe("the `outages` history check", () => {
   const granted = [a1.asks(0, { ttlMs: 10_000, lastsMs: 60_000 }), a1.granted(10, 9900, 1)];
   const check = (during: Fault) =>
     verdict("outages", [...granted, during, a1.lost(9900)], { recoveryMs: 1200 });
   const outage = (until: number, more: Partial<Fault> = {}) =>
     fault(3000, "nothing", { until, only: "requests", ...more });
 
-  it("reports a renewed lease that is lost although the outage ended in time", () => {
+  it("reports an auto-renewed lease that was lost even though the outage ended in time to renew it", () => {
     expect(check(outage(6000))).toEqual([
       "op a1 (client a) lost its renewed lease at 9900, though its server had responded to every request since 6000",
     ]);
     expect(check(outage(9000))).toEqual([]);
   });
 
-  it("does not excuse a loss by the outage of another shard", () => {
+  it("reports a lost lease if the outage affected only another shard", () => {
     expect(check(outage(20_000, { names: ["x"] }))).toEqual([]);
     expect(check(outage(20_000, { names: ["y"] }))).toHaveLength(1);
   });
 
-  it("ignores a lease that ends while its release waits for an answer", () => {
+  it("ignores a lease that expires while its release is in flight", () => {
     const events = [...granted, a1.releasing(3000), outage(3000), a1.lost(9900)];
     expect(verdict("outages", events, { recoveryMs: 1200 })).toEqual([]);
   });
 
-  it("excuses it by a fault that is no outage", () => {
+  it("accepts a lost lease if the client itself was paused", () => {
     expect(check(fault(3000, "client", { client: "a", until: 4000 }))).toEqual([]);
   });
 });
 
-describe("the check `availability`", () => {
+describe("the `availability` history check", () => {
   const call = [a1.asks(1000, { ttlMs: 5000 }), { ...a1.unknown(1100), unavailable: true }];
   const check = (...faults: HistoryEvent[]) =>
     verdict("availability", [...faults, ...call], { promptMs: 100, aftermathMs: 500 });
 
-  it("reports a call that blames a healthy server", () => {
+  it("reports a call that fails as unavailable when there was no fault", () => {
     expect(check()).toEqual([
       "op a1 (client a) was told at 1100 that the server was unavailable, though there was no fault",
     ]);
     expect(check(fault(900, "nothing"))).toEqual([]);
   });
 
-  it("reports a call that hangs although it does not wait", () => {
+  it("reports a non-waiting call that takes longer than tryMs to fail as unavailable", () => {
     const events = [
       fault(0, "nothing"),
       a1.asks(0, { waits: false }),
@@ -54,7 +54,7 @@ describe("the check `availability`", () => {
     ]);
   });
 
-  it("does not excuse it by computing before the call", () => {
+  it("reports an unavailable error if the only fault was a client pause that ended as the call began", () => {
     expect(check(fault(0, "client", { client: "a", until: 1000, feltMs: 0 }))).toHaveLength(1);
   });
 });

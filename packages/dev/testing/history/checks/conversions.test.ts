@@ -39,14 +39,14 @@ const upgrade = [
 const back = [a1.converting(75, ALL), state(78, a1.holds(900, 9, all)), a1.converted(80, 9)];
 const letGo = [a1.releasing(100), state(105), a1.released(110)];
 
-describe("the check `conversions`", () => {
-  it("accepts downgrades and upgrades", () => {
+describe("the `conversions` history check (lock upgrades and downgrades)", () => {
+  it("accepts valid downgrades and upgrades", () => {
     expect(clean(...downgrade, ...letGo)).toEqual([]);
     expect(clean(...upgrade, ...letGo)).toEqual([]);
     expect(clean(...downgrade, ...back, ...letGo)).toEqual([]);
   });
 
-  it("reports a conversion on the server without a request, or a second one for the same request", () => {
+  it("reports a conversion that the holder didn't request, or that the server applied twice", () => {
     expect(check("conversions", ...downgrade.filter(({ type }) => type !== "converting"))).toEqual([
       'the server gave op a1 (client a) a weight of 1 on "x" at 25, which the holder had not requested',
     ]);
@@ -55,7 +55,7 @@ describe("the check `conversions`", () => {
     ]);
   });
 
-  it("reports a refused upgrade if there was no other holder", () => {
+  it("reports a rejected upgrade if there was no other holder", () => {
     const asked = upgrade.slice(0, 4);
     const beside = state(15, a1.holds(900, 1), b1.holds(900, 2));
     expect(check("conversions", ...asked, a1.refused(30))).toEqual([
@@ -70,8 +70,8 @@ describe("the check `conversions`", () => {
   });
 });
 
-describe("the weight that a holder relies on", () => {
-  it("is the smaller one from its request on, and the greater one only after the answer", () => {
+describe("history checks on the weight of an upgraded or downgraded lease", () => {
+  it("`exclusion` counts a downgrade from its request, but an upgrade only from its reply", () => {
     // The reader acquires the lock before the writer requests a downgrade.
     const both = [a1.granted(10, 800), b1.granted(15, 700)];
     const early = [a1.asks(0, writer), b1.asks(0, reader), ...both, a1.converting(20, 1)];
@@ -83,7 +83,7 @@ describe("the weight that a holder relies on", () => {
     ]);
   });
 
-  it("is that of the server's lease, as is the fence", () => {
+  it("`agreement` reports a converted lease that the server didn't record or briefly dropped", () => {
     const told = upgrade.filter((event) => event.type !== "server" || event.at < 20);
     expect(check("agreement", ...told)).toEqual([
       'op a1 (client a) relied on "x" from 30 until 800, but the server had no such lease',
@@ -98,8 +98,8 @@ describe("the weight that a holder relies on", () => {
   });
 });
 
-describe("the fence of a converted lease", () => {
-  it("increases with an upgrade, for the server and for clients", () => {
+describe("history checks on the fencing token of an upgraded or downgraded lease", () => {
+  it("`fences` reports an upgrade that doesn't increase the token, in server state or client replies", () => {
     const same = upgrade.map((event) =>
       event.type === "converted"
         ? a1.converted(30, 1)
@@ -115,12 +115,12 @@ describe("the fence of a converted lease", () => {
     expect(check("fences", ...other, ...upgrade.filter(({ type }) => type !== "server"))).toHaveLength(2);
   });
 
-  it("may stay the same after a downgrade", () => {
+  it("`fences` accepts a downgrade that keeps the same token", () => {
     const same = downgrade.map((event) => (event.type === "converted" ? a1.converted(30, 1) : event));
     expect(check("fences", ...same.filter(({ type }) => type !== "server"))).toEqual([]);
   });
 
-  it("may be that of an earlier request for the same weight that got no answer", () => {
+  it("`fences` accepts an older token if an earlier request for the same downgrade got no reply", () => {
     const writes = [a1.asks(0, writer), a1.granted(10, 800, 2)];
     const reads = [b1.asks(30, reader), b1.granted(35, 800, 5), b1.releasing(40)];
     const unanswered = [a1.converting(20, 1), ...reads, a1.converting(50, ALL), a1.converting(60, 1)];
@@ -135,21 +135,21 @@ describe("the fence of a converted lease", () => {
     expect(check("fences", a1.asks(0, reader), a1.granted(10, 800, 2), ...upgrades)).toEqual(older);
   });
 
-  it("is not that of a request from before the latest answer", () => {
+  it("`fences` reports an older token if the unanswered downgrade came before a completed upgrade", () => {
     const answered = [a1.converting(12, 1), a1.converting(14, ALL), a1.converted(16, 3)];
     const reads = [b1.asks(30, reader), b1.granted(35, 800, 5), b1.releasing(40)];
     const events = [a1.asks(0, writer), a1.granted(10, 800, 2), ...answered, ...reads];
     expect(check("fences", ...events, a1.converting(60, 1), a1.converted(70, 4))).toHaveLength(1);
   });
 
-  it("applies to writes with the lease's new weight", () => {
+  it("`effects` reports out-of-order writes after an upgrade, but not after a downgrade", () => {
     expect(check("effects", ...upgrade, a1.writes(40, 2), b1.writes(41, 1))).toHaveLength(1);
     expect(check("effects", ...downgrade, b1.writes(40, 3), a1.writes(41, 2))).toEqual([]);
   });
 });
 
-describe("`linearizable`", () => {
-  it("explains conversions without server states", () => {
+describe("the linearizability check", () => {
+  it("accounts for upgrades and downgrades using only client events", () => {
     const seen = (events: readonly HistoryEvent[]) =>
       linearizable(events.filter(({ type }) => type !== "server"));
     const turnedAway = [b1.asks(40, { capacity: ALL, weight: 1, waits: false }), b1.failed(50)];

@@ -2,12 +2,12 @@ import { describe, expect, it } from "vitest";
 import type { HistoryEvent } from "../events.ts";
 import { a1, b1, c1, fault, server, verdict } from "../test-support/event-builders.ts";
 
-describe("the check `exclusion`", () => {
+describe("the `exclusion` history check", () => {
   const two = [a1.asks(0), b1.asks(0)];
   const check = (...events: HistoryEvent[]) => verdict("exclusion", [...two, ...events]);
   const first = a1.granted(10, 100);
 
-  it("reports a lease that begins before another one expires, is released or lost", () => {
+  it("reports a lease that starts before the previous lease is released, is lost, or expires", () => {
     expect(check(first, b1.granted(90, 200))).toEqual([
       'op b1 (client b) relied on "x" from 90 until 200 while op a1 (client a) relied on it until 100',
     ]);
@@ -16,7 +16,7 @@ describe("the check `exclusion`", () => {
     expect(check(first, a1.lost(90), b1.granted(90, 200))).toEqual([]);
   });
 
-  it("adds up weights", () => {
+  it("reports concurrent leases whose total weight exceeds the capacity", () => {
     const three = (weight: number) => [
       ...[a1, b1].map((one) => one.asks(0, { capacity: 3 })),
       c1.asks(0, { capacity: 3, weight }),
@@ -28,7 +28,7 @@ describe("the check `exclusion`", () => {
     ]);
   });
 
-  it("reports a lease with more weight than the capacity", () => {
+  it("reports a single lease whose weight exceeds the capacity", () => {
     const events = [a1.asks(0, { weight: 2 }), b1.asks(0), b1.granted(5, 6), first];
     expect(verdict("exclusion", events)).toEqual([
       'op a1 (client a) was granted "x" at 10 with more weight than the capacity',
@@ -45,10 +45,10 @@ describe("the check `exclusion`", () => {
   });
 });
 
-describe("the check `renewal`", () => {
+describe("the `renewal` history check", () => {
   const check = (...events: HistoryEvent[]) => verdict("renewal", [a1.asks(0, { ttlMs: 100 }), ...events]);
 
-  it("reports renewals that add up", () => {
+  it("reports a renewal that adds the TTL to the remaining time instead of resetting it", () => {
     const renewed = (at: number, until: number) => [
       server(10, [a1.holds(110, 1)]),
       server(at, [a1.holds(until, 1)]),
@@ -59,7 +59,7 @@ describe("the check `renewal`", () => {
     ]);
   });
 
-  it("accepts a longer TTL if it was requested, or after a change of the server's clock", () => {
+  it("accepts a longer TTL if the holder requested it or the server's clock jumped", () => {
     const longer = server(50, [a1.holds(300, 1)]);
     expect(check(a1.extending(40, 250), longer)).toEqual([]);
     expect(check(a1.extending(40, 240), longer)).toHaveLength(1);
@@ -68,7 +68,7 @@ describe("the check `renewal`", () => {
     expect(verdict("renewal", [a1.asks(0), longer])).toEqual([]);
   });
 
-  it("reports a lease that lasts longer than its maximum time, without a fault or extension", () => {
+  it("reports a lease renewed past its maximum hold time, unless there was a fault or a manual extension", () => {
     const until = (end: number, ...before: HistoryEvent[]) => {
       const held = [a1.asks(0, { ttlMs: 100, lastsMs: 1000 }), a1.granted(20, 100, 1)];
       return verdict("renewal", [...held, ...before, server(1000, [a1.holds(end, 1)])], { promptMs: 20 });
@@ -81,7 +81,7 @@ describe("the check `renewal`", () => {
     expect(until(1100, fault(900, "nothing", { client: "a" }))).toEqual([]);
   });
 
-  it("counts the maximum time from the confirmation of a grant with a claim window", () => {
+  it("measures the maximum hold time from when a waiter confirms its reservation", () => {
     const once = a1.asks(0, { ttlMs: 1000, claimMs: 200, lastsMs: 1000 });
     const held = [a1.granted(20, 100, 1), server(180, [a1.holds(1180, 1)])];
     expect(verdict("renewal", [once, ...held], { promptMs: 20 })).toEqual([]);

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { HistoryEvent, Invoked } from "../events.ts";
 import { a1, b1, c1, fault, of, server, verdict } from "../test-support/event-builders.ts";
 
-describe("the check `fences`, by clients", () => {
+describe("the `fences` history check on tokens that clients received", () => {
   const turns = (first: number, second: number, ...more: HistoryEvent[]) =>
     verdict(
       "fences",
@@ -16,7 +16,7 @@ describe("the check `fences`, by clients", () => {
       ].sort((a, b) => a.at - b.at),
     );
 
-  it("reports a fence that is not greater than the previous one, whatever the faults", () => {
+  it("reports a fencing token that isn't greater than the previous token, even after a fault", () => {
     expect(turns(1, 2)).toEqual([]);
     expect(turns(2, 1)).toEqual([
       'the lock gave op b1 (client b) fencing token 1 for "x" after giving token 2 to op a1 (client a)',
@@ -29,7 +29,7 @@ describe("the check `fences`, by clients", () => {
     for (const fence of [Number.NaN, 1.5, 2 ** 60]) expect(turns(1, fence), `${fence}`).toHaveLength(1);
   });
 
-  it("compares leases of concurrent calls if they cannot overlap", () => {
+  it("requires increasing tokens for concurrent calls only if their leases are mutually exclusive", () => {
     const together = (a: Partial<Invoked>, b: Partial<Invoked>, fences: [number, number], at = 30) =>
       verdict("fences", [
         a1.asks(0, a),
@@ -45,14 +45,14 @@ describe("the check `fences`, by clients", () => {
     expect(together(one, one, [2, 1])).toEqual([]);
   });
 
-  it("accepts a late grant of a lease that the server lost in a fault", () => {
+  it("accepts an older token that arrives late if the server lost that lease in a fault", () => {
     const asked = [a1.asks(0), b1.asks(0)];
     const grants = [b1.granted(30, 60, 2), a1.granted(40, 90, 1)];
     expect(verdict("fences", [...asked, fault(20, "exclusion"), ...grants])).toEqual([]);
     expect(verdict("fences", [...asked, ...grants])).toHaveLength(1);
   });
 
-  it("accepts the token of a conversion whose answer came after the lease had ended", () => {
+  it("accepts an older token from a downgrade whose reply arrived after the lease expired", () => {
     const converted = (until: number) =>
       verdict("fences", [
         a1.asks(0, { capacity: 10, weight: 10 }),
@@ -66,14 +66,14 @@ describe("the check `fences`, by clients", () => {
     expect(converted(90)).toHaveLength(1);
   });
 
-  it("orders a grant that came after its lease had ended only by what was known before the call", () => {
+  it("compares the token of a lease that arrived expired only with tokens received before its request", () => {
     const other = [b1.asks(0), b1.granted(30, 35, 2)];
     expect(verdict("fences", [a1.asks(0), ...other, a1.granted(40, 20, 1)])).toEqual([]);
     expect(verdict("fences", [a1.asks(0), ...other, a1.granted(40, 41, 1)])).toHaveLength(1);
     expect(verdict("fences", [...other, a1.asks(32), a1.granted(40, 34, 1)])).toHaveLength(1);
   });
 
-  it("checks each name on its own", () => {
+  it("checks the tokens of each lock name separately", () => {
     const names = ["x", "y"];
     const before = [a1.asks(0, { names }), a1.granted(10, 20, 7, 3), b1.asks(30, { names })];
     expect(verdict("fences", [...before, b1.granted(40, 90, 8, 4)])).toEqual([]);
@@ -81,12 +81,12 @@ describe("the check `fences`, by clients", () => {
   });
 });
 
-describe("the check `fences`, by server states", () => {
+describe("the `fences` history check on tokens in server snapshots", () => {
   const asked = [a1.asks(0), b1.asks(0), c1.asks(0)];
   const states = (...fences: number[]) =>
     fences.map((fence, i) => server(10 + i, [of(`${"abc"[i]}1`).holds(100, fence)]));
 
-  it("reports a fence that is not greater than all earlier ones", () => {
+  it("reports a fencing token that isn't greater than all earlier tokens", () => {
     expect(verdict("fences", [...asked, ...states(1, 2, 3)])).toEqual([]);
     expect(verdict("fences", [...asked, ...states(1, 3, 2)])).toEqual([
       'the server gave op c1 (client c) fencing token 2 for "x" after giving token 3 to op b1 (client b)',
@@ -96,7 +96,7 @@ describe("the check `fences`, by server states", () => {
     ]);
   });
 
-  it("accepts fences of one script in any order if they are greater than earlier ones", () => {
+  it("accepts tokens issued together in any order if they exceed all earlier tokens", () => {
     const together = (...fences: [number, number]) => {
       const holders = [a1.holds(100, 5), b1.holds(100, fences[0]), c1.holds(100, fences[1])];
       const [before, after] = [server(10, holders.slice(0, 1)), server(20, holders, [], { capacity: 3 })];
@@ -107,10 +107,10 @@ describe("the check `fences`, by server states", () => {
   });
 });
 
-describe("the check `effects`", () => {
+describe("the `effects` history check", () => {
   const check = (...events: HistoryEvent[]) => verdict("effects", [a1.asks(0), b1.asks(0), ...events]);
 
-  it("reports an accepted write with an older fence", () => {
+  it("reports a write that was accepted after a write with a newer fencing token", () => {
     expect(check(b1.writes(70, 2), a1.writes(80, 1))).toEqual([
       'a write by op a1 (client a) to "x" with fencing token 1 was accepted after a write by op b1 (client b) with token 2',
     ]);
@@ -119,7 +119,7 @@ describe("the check `effects`", () => {
     expect(check(b1.writes(70, undefined), a1.writes(80, undefined)), "without fences").toEqual([]);
   });
 
-  it("accepts writes of concurrent readers in any order, but none from before a writer", () => {
+  it("accepts out-of-order writes between shared holders, but not after an exclusive holder's write", () => {
     const asked = (weight: number) => [a1.asks(0, { capacity: 3 }), b1.asks(0, { capacity: 3, weight })];
     const both = [b1.writes(70, 2), a1.writes(80, 1)];
     expect(verdict("effects", [...asked(1), ...both])).toEqual([]);

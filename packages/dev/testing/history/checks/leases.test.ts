@@ -2,18 +2,18 @@ import { describe, expect, it } from "vitest";
 import type { HistoryEvent } from "../events.ts";
 import { a1, b1, end, fault, server, verdict } from "../test-support/event-builders.ts";
 
-describe("the check `agreement`", () => {
+describe("the `agreement` history check", () => {
   const check = (...events: HistoryEvent[]) => verdict("agreement", [a1.asks(0), ...events]);
   const held = server(10, [a1.holds(100, 1)]);
   const relies = a1.granted(20, 90, 1);
 
-  it("accepts reliance while the server holds the lease", () => {
+  it("accepts a client that relies on its lease only while the server holds it", () => {
     const renewed = [server(50, [a1.holds(150, 1)]), a1.extended(60, 140)];
     expect(check(held, relies, ...renewed, a1.releasing(120), server(130, []))).toEqual([]);
     expect(check(a1.granted(20, 90, 2)), "without server states").toEqual([]);
   });
 
-  it("reports reliance on what the server does not hold, or holds only for a part of the time", () => {
+  it("reports a client that relies on its lease at a time when the server doesn't hold it", () => {
     expect(check(held, a1.granted(20, 110, 1))).toEqual([
       'op a1 (client a) relied on "x" from 20 until 110, but the server removed the lease at 100',
     ]);
@@ -27,7 +27,7 @@ describe("the check `agreement`", () => {
     expect(check(...gap)).toHaveLength(1);
   });
 
-  it("reports a fence that the server did not issue", () => {
+  it("reports a fencing token that the server didn't issue", () => {
     expect(check(held, a1.granted(20, 90, 2))).toEqual([
       'op a1 (client a) got fencing token 2 for "x", which the server did not issue to it',
     ]);
@@ -39,23 +39,23 @@ describe("the check `agreement`", () => {
   });
 });
 
-describe("the check `answers`", () => {
+describe("the `answers` history check", () => {
   const check = (...events: HistoryEvent[]) => verdict("answers", [a1.asks(0), ...events]);
 
-  it("reports a grant of a lease that has already ended", () => {
+  it("reports a call that returns an already expired lease", () => {
     expect(check(a1.granted(10, 10), a1.lost(10))).toEqual([
       "op a1 (client a) got a lease at 10 that had already ended",
     ]);
     expect(check(a1.granted(10, 11), a1.lost(11))).toEqual([]);
   });
 
-  it("accepts it only if the holder's clocks stood at a time before that end", () => {
+  it("accepts an already expired lease only if the holder's clocks had stopped before it expired", () => {
     const lagging = (clockLagMs: number) => check({ ...a1.granted(100, 40), clockLagMs }, a1.lost(100));
     expect(lagging(70)).toEqual([]);
     expect(lagging(60)).toHaveLength(1);
   });
 
-  it("reports a loss if the client's own release ended the lease, and nothing else did", () => {
+  it("reports a release that returns 'lost' if that release is what ended the lease", () => {
     const held = [server(5, [a1.holds(100, 1)]), a1.granted(10, 90, 1)];
     const [letGo, gone, answer] = [a1.releasing(20), server(25, []), a1.released(30, "lost")];
     expect(check(...held, letGo, gone, answer)).toEqual([
@@ -67,7 +67,7 @@ describe("the check `answers`", () => {
   });
 });
 
-it("the check `capacity` adds up the weights of live holders, whatever the faults", () => {
+it("the `capacity` history check reports unexpired holders that exceed the capacity, even after a fault", () => {
   const both = (weight: number, until: number) =>
     server(50, [a1.holds(until, 1, { weight: 2 }), b1.holds(100, 2, { weight })], [], { capacity: 3 });
   expect(verdict("capacity", [both(1, 100)])).toEqual([]);
@@ -77,13 +77,13 @@ it("the check `capacity` adds up the weights of live holders, whatever the fault
   ]);
 });
 
-describe("the check `lasting`", () => {
+describe("the `lasting` history check", () => {
   const measures = { promptMs: 10, aftermathMs: 50 };
   const asked = a1.asks(100, { ttlMs: 1000, claimMs: 100, lastsMs: 5000 });
   const [gets, loses] = [a1.granted(110, 200), a1.lost(1110)];
   const check = (...events: HistoryEvent[]) => verdict("lasting", events, measures);
 
-  it("reports a lease that ends too early", () => {
+  it("reports a lease that is lost early when there was no fault", () => {
     expect(check(asked, gets, loses)).toEqual([
       "op a1 (client a) was granted its lease at 110 and lost it at 1110, though it should have lasted 5000 ms and there was no fault",
     ]);
@@ -91,7 +91,7 @@ describe("the check `lasting`", () => {
     expect(verdict("lasting", [asked, gets, loses]), "without promptMs").toEqual([]);
   });
 
-  it("accepts an early end after a fault of the client, or before it could be confirmed", () => {
+  it("accepts an early loss if the client had a fault or the claim window was too short to confirm", () => {
     expect(check(asked, gets, fault(800, "nothing", { client: "a" }), loses)).toEqual([]);
     expect(check(fault(70, "nothing", { client: "a" }), asked, gets, loses)).toEqual([]);
     expect(check(fault(20, "nothing", { client: "a" }), asked, gets, loses)).toHaveLength(1);
@@ -101,11 +101,11 @@ describe("the check `lasting`", () => {
   });
 });
 
-describe("the check `loss`", () => {
+describe("the `loss` history check", () => {
   const held = [a1.asks(0), a1.granted(10, 100)];
   const check = (...events: HistoryEvent[]) => verdict("loss", [...held, ...events, end(1000)]);
 
-  it("reports a loss that the holder learns of late or never", () => {
+  it("reports a holder that detects the loss of its lease late or never", () => {
     expect(check(a1.lost(90))).toEqual([]);
     expect(check()).toEqual([
       "op a1 (client a) had a lease that was only valid until 100, but it never detected the loss",
@@ -118,17 +118,17 @@ describe("the check `loss`", () => {
     expect(verdict("loss", [...held, end(90)]), "before it ends").toEqual([]);
   });
 
-  it("counts from the last extension, and ignores released leases", () => {
+  it("uses the expiry from the latest extension, and ignores leases released before they expire", () => {
     expect(check(a1.extended(90, 200), a1.lost(200))).toEqual([]);
     expect(check(a1.extended(90, 200), a1.lost(230))).toHaveLength(1);
     expect(check(a1.releasing(90), a1.released(120))).toEqual([]);
     expect(check(a1.releasing(120), a1.released(130, "expired"))).toHaveLength(1);
   });
 
-  describe("of a client that was frozen", () => {
+  describe("with a paused client", () => {
     const frozen = fault(50, "client", { client: "a", until: 500 });
 
-    it("reports an extension before the notice, and a successful release after the loss", () => {
+    it("reports a successful extension or release of an expired lease before the loss is detected", () => {
       expect(check(frozen, a1.extended(501, 600))).toEqual([
         "op a1 (client a) had a lease that was only valid until 100, but its lease was extended at 501",
       ]);
@@ -138,7 +138,7 @@ describe("the check `loss`", () => {
       ]);
     });
 
-    it("accepts a successful release only if the holder's clocks stood and the server still stored the lease", () => {
+    it("accepts a late release only if the holder's clocks had stopped and the server still had the lease", () => {
       const release = (clockLagMs: number, ...states: HistoryEvent[]) =>
         check(frozen, ...states, { ...a1.releasing(501), clockLagMs }, server(505, []), a1.released(510));
       const stored = server(60, [a1.holds(110, 1)]);
@@ -148,7 +148,7 @@ describe("the check `loss`", () => {
       expect(release(420), "without server states").toHaveLength(1);
     });
 
-    it("requires a timely notice if the client was running again, with its clock", () => {
+    it("reports late detection of a loss if the client resumed in time, unless its clock had stopped", () => {
       const early = fault(50, "client", { client: "a", until: 80 });
       expect(check(early, a1.lost(130))).toHaveLength(1);
       expect(check({ ...early, clockStopped: true }, a1.lost(130))).toEqual([]);

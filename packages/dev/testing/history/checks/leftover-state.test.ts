@@ -2,12 +2,12 @@ import { describe, expect, it } from "vitest";
 import type { HistoryEvent } from "../events.ts";
 import { a1, end, fault, quiet, server, verdict } from "../test-support/event-builders.ts";
 
-describe("the check `leftovers`, after the last fault", () => {
+describe("the `leftovers` history check after the last fault", () => {
   const check = (...events: HistoryEvent[]) =>
     verdict("leftovers", [a1.asks(0), ...events, end(1000)], { graceMs: 50 });
   const waits = server(20, [], ["a1"]);
 
-  it("reports a lease or queue entry of a failed call after graceMs", () => {
+  it("reports a failed call's lease or queue entry that remains longer than graceMs", () => {
     const events = [quiet(10), server(20, [a1.holds(400, 1)]), a1.failed(100)];
     expect(check(...events, server(150, []))).toEqual([]);
     expect(check(...events, server(160, []))).toEqual([
@@ -22,7 +22,7 @@ describe("the check `leftovers`, after the last fault", () => {
     ]);
   });
 
-  it("accepts data during faults, after the server lost data, or without graceMs", () => {
+  it("accepts a leftover queue entry during faults, after server data loss, or if graceMs isn't set", () => {
     expect(check(a1.failed(10), waits, quiet(100), server(150, []))).toEqual([]);
     expect(check(a1.failed(10), waits, quiet(100), server(160, []))).toHaveLength(1);
     expect(check(a1.failed(10), fault(15, "exclusion"), waits, quiet(100))).toEqual([]);
@@ -30,13 +30,13 @@ describe("the check `leftovers`, after the last fault", () => {
   });
 });
 
-describe("the check `leftovers`, if the history contains all faults", () => {
+describe("the `leftovers` history check when every fault is recorded", () => {
   const measures = { promptMs: 50, aftermathMs: 100 };
   const prompt = (...events: HistoryEvent[]) =>
     verdict("leftovers", [a1.asks(0), ...events, end(2000)], measures);
   const held = server(20, [a1.holds(1500, 1)]);
 
-  it("reports data after promptMs without a fault, and later after a fault", () => {
+  it("reports a failed call's lease that remains after promptMs, allowing more time after a fault", () => {
     expect(prompt(held, a1.failed(100), server(149, []))).toEqual([]);
     expect(prompt(held, fault(120, "nothing", { client: "b" }), a1.failed(100), server(160, []))).toEqual([
       'op a1 (client a) ended with the outcome failed at 100, but still holds "x" until 160',
@@ -47,7 +47,7 @@ describe("the check `leftovers`, if the history contains all faults", () => {
     expect(prompt(...late, fault(300, "nothing", { client: "a" }), server(340, []))).toEqual([]);
   });
 
-  it("counts from the end of the aftermath of an earlier fault", () => {
+  it("starts the cleanup deadline only after an earlier fault's recovery period (aftermathMs)", () => {
     const earlier = [held, fault(30, "nothing", { client: "a" }), a1.failed(100)];
     expect(prompt(...earlier, server(179, []))).toEqual([]);
     expect(prompt(...earlier, server(190, []))).toHaveLength(1);
@@ -64,7 +64,7 @@ describe("the check `leftovers`, if the history contains all faults", () => {
     ]);
   });
 
-  it("ignores data that appears after the server refused the client", () => {
+  it("ignores a lease that first appears after the server rejected the call", () => {
     const away = { ...a1.failed(100), turnedAway: true };
     const repeated = server(400, [a1.holds(1500, 1)]);
     expect(prompt(a1.failed(100), repeated)).toHaveLength(1);
@@ -72,7 +72,7 @@ describe("the check `leftovers`, if the history contains all faults", () => {
     expect(prompt(server(20, [], ["a1"]), away, repeated)).toHaveLength(1);
   });
 
-  it("ignores what a duplicate did while the refusal was on its way, but not what the client's request did", () => {
+  it("ignores a rejected call's lease only if a request duplicated by the network created it", () => {
     const away = { ...a1.failed(100), turnedAway: true };
     const repeated = server(50, [a1.holds(1500, 1)], [], { byDuplicate: true });
     expect(prompt(repeated, server(60, [a1.holds(1500, 1)], ["b1"]), away)).toEqual([]);
@@ -81,7 +81,7 @@ describe("the check `leftovers`, if the history contains all faults", () => {
     expect(prompt(repeated, a1.unknown(100)), "it was not refused").toHaveLength(1);
   });
 
-  it("reports a released lease", () => {
+  it("reports a lease that remains on the server after its release", () => {
     const letGo = (outcome: "released" | "unknown", goneAt: number) => {
       const ends = [a1.granted(30, 1400, 1), a1.releasing(90), a1.released(100, outcome)];
       return prompt(held, ...ends, server(goneAt, []));
@@ -94,7 +94,7 @@ describe("the check `leftovers`, if the history contains all faults", () => {
   });
 });
 
-it("the check `leaks` reports keys that remain at the end", () => {
+it("the `leaks` history check reports keys that remain on the server at the end", () => {
   expect(verdict("leaks", [end(10)])).toEqual([]);
   expect(verdict("leaks", [])).toEqual([]);
   expect(verdict("leaks", [end(10, 2)])).toEqual([

@@ -2,11 +2,11 @@ import { describe, expect, it } from "vitest";
 import type { HistoryEvent } from "../events.ts";
 import { a1, b1, c1, end, fault, quiet, server, verdict } from "../test-support/event-builders.ts";
 
-describe("the check `liveness`", () => {
+describe("the `liveness` history check", () => {
   const open = [a1.asks(0), quiet(10)];
   const check = (...events: HistoryEvent[]) => verdict("liveness", [...open, ...events, end(1000)]);
 
-  it("reports a call that does not end after the last fault", () => {
+  it("reports a call that never completes after faults have stopped", () => {
     expect(check()).toEqual([
       "op a1 (client a) was invoked at 0 and never ended, though there were no faults after 10",
     ]);
@@ -16,7 +16,7 @@ describe("the check `liveness`", () => {
     expect(verdict("liveness", [a1.asks(0), end(1000)]), "during faults").toEqual([]);
   });
 
-  it("reports a call that ends after more than livenessMs, unless the history ends before", () => {
+  it("reports a call that takes longer than livenessMs after faults stop, unless the history is cut short", () => {
     const within = (livenessMs: number, ...events: HistoryEvent[]) =>
       verdict("liveness", [...open, ...events], { livenessMs });
     expect(within(190, a1.failed(200))).toEqual([]);
@@ -28,7 +28,7 @@ describe("the check `liveness`", () => {
   });
 });
 
-describe("the check `liveness`, if the history contains all faults", () => {
+describe("the `liveness` history check when every fault is recorded", () => {
   const check = (...events: HistoryEvent[]) =>
     verdict("liveness", [a1.asks(0, { waitMs: 1000 }), ...events], { promptMs: 50, aftermathMs: 100 });
   const frozen = (at: number, until: number) => fault(at, "client", { client: "a", until });
@@ -42,25 +42,25 @@ describe("the check `liveness`, if the history contains all faults", () => {
     expect(check(fault(500, "nothing", { only: "notifications" }), a1.failed(1200))).toHaveLength(1);
   });
 
-  it("counts the time in which the client was frozen after its first answer", () => {
+  it("counts a client pause toward waitMs if the pause began after the call's first reply", () => {
     expect(check(frozen(300, 800), a1.failed(1800))).toHaveLength(1);
     expect(check(frozen(300, 1500), a1.failed(1800))).toHaveLength(1);
     expect(check(frozen(300, 1780), a1.failed(1800))).toEqual([]);
     expect(check(frozen(20, 800), a1.failed(1800))).toEqual([]);
   });
 
-  it("accepts a late end if a request or the client's timers were held up", () => {
+  it("accepts a call that exceeds waitMs if its requests or the client's timers were delayed", () => {
     expect(check(fault(900, "nothing", { client: "a", only: "requests" }), a1.failed(1200))).toEqual([]);
     expect(check({ ...frozen(300, 800), clockStopped: true }, a1.failed(1500))).toEqual([]);
   });
 });
 
-describe("the check `stalls`, after the last fault", () => {
+describe("the `stalls` history check after the last fault", () => {
   const check = (...events: HistoryEvent[]) =>
     verdict("stalls", [a1.asks(0), b1.asks(0), ...events, end(1000)], { idleMs: 50 });
   const waits = server(10, [], ["a1"]);
 
-  it("reports a name that stays free while a client waits", () => {
+  it("reports a lock that stays free longer than idleMs while a client waits", () => {
     const held = server(10, [c1.holds(100, 1)], ["a1"]);
     expect(check(quiet(5), held, server(150, [a1.holds(200, 2)]))).toEqual([]);
     expect(check(quiet(5), held, server(160, [a1.holds(200, 2)]))).toEqual([
@@ -69,14 +69,14 @@ describe("the check `stalls`, after the last fault", () => {
     expect(check(quiet(5), held)).toHaveLength(1);
   });
 
-  it("counts from when it became free, even if more clients join the queue", () => {
+  it("measures idle time from when the lock became free, even if more clients join the queue", () => {
     const joins = server(50, [], ["a1", "b1"]);
     expect(check(quiet(5), waits, joins, server(70, [a1.holds(90, 1)], ["b1"]), server(91, []))).toHaveLength(
       1,
     );
   });
 
-  it("accepts a free name during faults, or if all waiters are dead, gave up or were served", () => {
+  it("accepts an idle lock during faults, or if every waiter died, gave up, or already got the lock", () => {
     const dead = fault(6, "client", { client: "a", until: 2000 });
     expect(check(waits, quiet(970))).toEqual([]);
     expect(check(quiet(5), dead, waits)).toEqual([]);
@@ -86,13 +86,13 @@ describe("the check `stalls`, after the last fault", () => {
   });
 });
 
-describe("the check `stalls`, if the history contains all faults", () => {
+describe("the `stalls` history check when every fault is recorded", () => {
   const calm = (...events: HistoryEvent[]) =>
     verdict("stalls", [a1.asks(0), ...events, end(1000)], { promptMs: 10, aftermathMs: 100 });
   const waits = server(200, [c1.holds(400, 1)], ["a1"]);
   const late = server(510, [a1.holds(600, 2)]);
 
-  it("reports a first waiter that does not notice the free name, without a fault or lost messages", () => {
+  it("reports a first waiter that is slow to take a free lock, unless it had a fault or missed messages", () => {
     expect(calm(waits, server(405, [a1.holds(600, 2)]))).toEqual([]);
     expect(calm(waits, late)).toEqual([
       '"x" was free from 400 until 510, and op a1, the first waiter, did not notice',
@@ -103,7 +103,7 @@ describe("the check `stalls`, if the history contains all faults", () => {
     expect(calm(waits, fault(300, "nothing", { client: "b" }), late)).toHaveLength(1);
   });
 
-  it("ignores a lock that is not available yet", () => {
+  it("doesn't count a lock delay as idle time", () => {
     const closed = server(200, [], ["a1"], { closedUntil: 450 });
     expect(calm(closed, server(455, [a1.holds(600, 2)]))).toEqual([]);
     expect(calm(closed, late)).toHaveLength(1);

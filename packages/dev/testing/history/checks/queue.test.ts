@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { HistoryEvent, Invoked } from "../events.ts";
 import { a1, b1, c1, d1, fault, of, server, verdict } from "../test-support/event-builders.ts";
 
-describe("the check `queue`", () => {
+describe("the `queue` history check", () => {
   const held = [a1.holds(100, 1)];
   const asked = [a1, b1, c1, d1].map((one) => one.asks(0));
   const check = (...events: HistoryEvent[]) =>
@@ -12,7 +12,7 @@ describe("the check `queue`", () => {
     );
   const two = server(10, held, ["b1", "c1"]);
 
-  it("reports a grant ahead of a waiter", () => {
+  it("reports a call that gets the lock ahead of an earlier waiter", () => {
     const fair = server(20, [b1.holds(100, 2)], ["c1"]);
     expect(check(two, fair, server(30, [c1.holds(100, 3)]))).toEqual([]);
     const several = server(20, [b1.holds(100, 3), c1.holds(100, 4)], [], { capacity: 2 });
@@ -23,12 +23,12 @@ describe("the check `queue`", () => {
     expect(check(two, server(20, [d1.holds(100, 2)], ["b1", "c1"]))).toHaveLength(1);
   });
 
-  it("accepts an unfair grant ahead of waiters", () => {
+  it("accepts a call with fair: false that gets the lock ahead of waiters", () => {
     const unfair = [of("u1").asks(0, { fair: false }), server(10, held, ["b1", "u1"])];
     expect(check(...unfair, server(20, [of("u1").holds(100, 2)], ["b1"]))).toEqual([]);
   });
 
-  it("accepts a grant ahead of a client that gave up and sent a late request", () => {
+  it("accepts a grant that skips a waiter whose waitMs has already elapsed", () => {
     const again = (waitMs: number) => {
       const late = [two, server(60, [c1.holds(100, 2)], ["b1"]), b1.failed(80)];
       return verdict("queue", [b1.asks(0, { waitMs }), c1.asks(0), ...late]);
@@ -37,7 +37,7 @@ describe("the check `queue`", () => {
     expect(again(90)).toHaveLength(1);
   });
 
-  it("reports waiters that change their order", () => {
+  it("reports waiters that are reordered or inserted ahead of others", () => {
     expect(check(server(10, held, ["b1", "c1", "d1"]), server(20, held, ["b1", "d1", "c1"]))).toEqual([
       'op c1 (client c) fell behind others in the queue for "x" at 20',
     ]);
@@ -46,7 +46,7 @@ describe("the check `queue`", () => {
     ]);
   });
 
-  it("distinguishes the attempts of one operation", () => {
+  it("treats different attempts of the same call as separate queue entries", () => {
     const again = (before: string, after: string) =>
       check(
         server(10, held, [], { queue: [{ op: "b1", attempt: before }, { op: "c1" }] }),
@@ -58,13 +58,13 @@ describe("the check `queue`", () => {
     ]);
   });
 
-  describe("a waiter that disappears", () => {
+  describe("a waiter that leaves the queue without getting the lock", () => {
     const vanishes = (...more: HistoryEvent[]) => check(two, server(50, held, ["c1"]), ...more);
 
     it.each<[string, HistoryEvent]>([
       ["its call ended", b1.failed(40)],
-      ["its call ended, which the server may learn first", b1.failed(60)],
-      ["its client is frozen", fault(30, "client", { until: 90, client: "b" })],
+      ["its call ends shortly afterward", b1.failed(60)],
+      ["its client is paused", fault(30, "client", { until: 90, client: "b" })],
       ["a fault loses queue entries", fault(50, "order")],
       ["a fault loses all data", fault(50, "exclusion")],
     ])("is accepted if %s", (_, why) => {
@@ -73,7 +73,7 @@ describe("the check `queue`", () => {
 
     it.each<[string, HistoryEvent]>([
       ["another call ended", c1.failed(40)],
-      ["another client is frozen", fault(30, "client", { until: 90, client: "c" })],
+      ["another client is paused", fault(30, "client", { until: 90, client: "c" })],
       ["messages are lost", fault(30, "nothing", { client: "b" })],
       ["it is granted the lock later", b1.granted(60, 90, 2)],
     ])("is reported even if %s", (_, other) => {
@@ -82,7 +82,7 @@ describe("the check `queue`", () => {
       ]);
     });
 
-    it("is reported before its waitMs ends", () => {
+    it("is reported if its waitMs hasn't elapsed yet", () => {
       const ends = (waitMs: number) => {
         const states = [server(10, held, ["b1"]), server(50, held), b1.failed(60)];
         return verdict("queue", [b1.asks(0, { waitMs }), ...states]);
@@ -93,7 +93,7 @@ describe("the check `queue`", () => {
   });
 });
 
-describe("the check `overtaking`", () => {
+describe("the `overtaking` history check", () => {
   const fenced = (first: number, second: number) => [a1.granted(50, 60, first), b1.granted(80, 90, second)];
   const check = (grants: readonly HistoryEvent[], b: Partial<Invoked> = {}, ...more: HistoryEvent[]) => {
     const events = [a1.asks(0), a1.queued(10), b1.asks(11, b), ...grants, ...more];
@@ -103,7 +103,7 @@ describe("the check `overtaking`", () => {
     );
   };
 
-  it("reports a grant to a later call ahead of a waiter", () => {
+  it("reports a later call that gets the lock ahead of a queued waiter", () => {
     expect(check(fenced(1, 2))).toEqual([]);
     expect(check(fenced(2, 1))).toEqual([
       'op b1 (client b) was granted "x" before op a1 (client a), though the latter was already queued when the former started',
@@ -112,22 +112,22 @@ describe("the check `overtaking`", () => {
     expect(check(fenced(2, 1), {}, fault(5, "nothing", { client: "a" }))).toHaveLength(1);
   });
 
-  it("uses the order of grants if there are no fences", () => {
+  it("compares grant times if there are no fencing tokens", () => {
     expect(check([a1.granted(50, 60), b1.granted(80, 90)])).toEqual([]);
     expect(check([b1.granted(50, 60), a1.granted(80, 90)])).toHaveLength(1);
   });
 
   it.each<[string, Partial<Invoked>, HistoryEvent?]>([
-    ["the later call is unfair", { fair: false }],
+    ["the later call has fair: false", { fair: false }],
     ["the later call does not wait", { waits: false }],
     ["a fault affected the waiter's client", {}, fault(30, "nothing", { client: "a" })],
     ["a fault affected the server", {}, fault(30, "nothing")],
-    ["the history has server states", {}, server(95, [])],
-  ])("ignores the order if %s", (_, later, event) => {
+    ["the history includes server snapshots", {}, server(95, [])],
+  ])("accepts an out-of-order grant if %s", (_, later, event) => {
     expect(check(fenced(2, 1), later, ...(event ? [event] : []))).toEqual([]);
   });
 
-  it("ignores waiters that are never granted the lock, and shared leases", () => {
+  it("ignores shared leases and waiters that never get the lock", () => {
     expect(check([b1.granted(80, 90, 1)], {}, a1.failed(70))).toEqual([]);
     const shared = { capacity: 2 };
     const events = [a1.asks(0, shared), a1.queued(10), b1.asks(11, shared), ...fenced(2, 1)];

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { HistoryEvent } from "../events.ts";
 import { a1, fault, of, server, verdict } from "../test-support/event-builders.ts";
 
-describe("the check `refusals`", () => {
+describe("the `refusals` history check", () => {
   const held = [a1.asks(0), server(5, [a1.holds(1000, 1)]), a1.granted(10, 990, 1)];
   const check = (op: string, ...events: HistoryEvent[]) =>
     verdict("refusals", [...held, ...events, of(op).asks(50, { waits: false }), of(op).failed(60)], {
@@ -10,19 +10,19 @@ describe("the check `refusals`", () => {
     });
   const inBackground = [a1.releasing(40), a1.released(40, "unknown")];
 
-  it("accepts a refusal because of a holder or a waiter", () => {
+  it("accepts a denied non-waiting call if the lock has a holder or a waiter", () => {
     expect(check("a2")).toEqual([]);
     expect(check("b1", ...inBackground)).toEqual([]);
     expect(check("b1", server(20, [], ["c1"]))).toEqual([]);
   });
 
-  it("reports the refusal of a free name", () => {
+  it("reports a call that is denied a free lock", () => {
     expect(check("b1", server(20, []))).toEqual([
       'op b1 (client b) was denied "x" at 60, with no other holders or waiters',
     ]);
   });
 
-  it("reports a client that is in its own way after a release, unless there was a fault", () => {
+  it("reports a client blocked by a lease it has already released, unless there was a fault", () => {
     expect(check("a2", ...inBackground)).toHaveLength(1);
     expect(check("a2", ...inBackground, fault(40, "nothing"))).toEqual([]);
   });

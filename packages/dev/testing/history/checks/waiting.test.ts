@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { HistoryEvent, Invoked } from "../events.ts";
 import { a1, b1, c1, end, fault, of, server, verdict } from "../test-support/event-builders.ts";
 
-describe("the check `claims`", () => {
+describe("the `claims` history check", () => {
   const waits = server(10, [b1.holds(50, 1)], ["a1"]);
   const check = (...events: HistoryEvent[]) =>
     verdict("claims", [a1.asks(0), waits, ...events], { claimMs: 20 });
@@ -10,7 +10,7 @@ describe("the check `claims`", () => {
   const longer = server(60, [a1.holds(160, 2)]);
   const long = server(50, [a1.holds(100, 2)]);
 
-  it("reports a grant to a waiter for longer than the claim window", () => {
+  it("reports a lock reserved for a waiter for longer than the claim window", () => {
     expect(check(letIn, server(70, []))).toEqual([]);
     expect(check(long)).toEqual([
       'op a1 (client a) was granted "x" from the queue at 50 until 100, longer than the claim window of 20 ms',
@@ -18,13 +18,13 @@ describe("the check `claims`", () => {
     expect(check(fault(50, "exclusion"), long)).toEqual([]);
   });
 
-  it("allows the whole TTL only to the waiter's own request", () => {
+  it("accepts a lease longer than the claim window only if the waiter's own request created it", () => {
     expect(check({ ...long, requestedBy: ["a1"] })).toEqual([]);
     expect(check(letIn, { ...longer, requestedBy: ["a1"] })).toEqual([]);
     expect(check({ ...long, requestedBy: ["b1"] })).toHaveLength(1);
   });
 
-  it("reports a longer lease if the client never claimed it", () => {
+  it("reports a reservation that is extended even though the client never claimed it", () => {
     expect(check(letIn, longer)).toEqual([
       'op a1 (client a) was granted "x" from the queue at 50 and kept it until 160, longer than the claim window of 20 ms, though its client never claimed it',
     ]);
@@ -39,7 +39,7 @@ describe("the check `claims`", () => {
     expect(check(held, letIn, longer)).toHaveLength(1);
   });
 
-  it("uses the claim window of the operation, and ignores those that are unfair or did not wait", () => {
+  it("uses the call's own claimMs, and ignores calls that have fair: false or never queued", () => {
     const claimed = (more: Partial<Invoked>, ...events: HistoryEvent[]) =>
       verdict("claims", [a1.asks(0, more), ...events], { claimMs: 20 });
     expect(claimed({ claimMs: 50 }, waits, long)).toEqual([]);
@@ -50,7 +50,7 @@ describe("the check `claims`", () => {
   });
 });
 
-describe("the check `hand-on`", () => {
+describe("the `hand-on` history check", () => {
   const check = (...events: HistoryEvent[]) =>
     verdict("hand-on", [a1.asks(0), b1.asks(0), ...events], { handsOn: true });
   const held = server(5, [a1.holds(100, 1)], ["b1"]);
@@ -64,20 +64,20 @@ describe("the check `hand-on`", () => {
     expect(verdict("hand-on", [b1.asks(0), held, free]), "without handsOn").toEqual([]);
   });
 
-  it("ignores leases that expired or were lost, and a lock that is not available yet", () => {
+  it("ignores a lock that became free through expiry or data loss, or is in its lock delay", () => {
     expect(check(held, server(101, [], ["b1"]))).toEqual([]);
     expect(check(held, fault(20, "exclusion"), free)).toEqual([]);
     expect(check(held, server(20, [], ["b1"], { closedUntil: 30 }))).toEqual([]);
   });
 
-  it("ignores a first waiter that does not fit", () => {
+  it("ignores a first waiter that needs more permits than are free", () => {
     const wide = [of("w1").asks(0, { capacity: 2, weight: 2 }), c1.asks(0, { capacity: 2 })];
     const both = server(5, [a1.holds(100, 1), c1.holds(100, 2)], ["w1"], { capacity: 2 });
     expect(check(...wide, both, server(20, [c1.holds(100, 2)], ["w1"], { capacity: 2 }))).toEqual([]);
     expect(check(...wide, both, server(20, [], ["w1"], { capacity: 2 }))).toHaveLength(1);
   });
 
-  it("allows a client with `fair: false` to leave the name free for a moment", () => {
+  it("allows a release with fair: false to leave the lock free for up to passedMs", () => {
     const verdictOf = (passedMs: number, fair: boolean, ...later: HistoryEvent[]) => {
       const asked = [a1.asks(0, { fair }), of("a2").asks(0, { fair }), b1.asks(0)];
       return verdict("hand-on", [...asked, held, free, ...later], { handsOn: true, passedMs });
@@ -91,7 +91,7 @@ describe("the check `hand-on`", () => {
   });
 });
 
-describe("the check `places`", () => {
+describe("the `places` history check (queue entries)", () => {
   const check = (more: Partial<Invoked>, ...events: HistoryEvent[]) =>
     verdict("places", [a1.asks(0, { ttlMs: 500, claimMs: 20, waitMs: 100, ...more }), ...events], {
       placesEnd: true,
@@ -109,28 +109,28 @@ describe("the check `places`", () => {
     expect(check({}, taken, fault(115, "order"), late)).toEqual([]);
   });
 
-  it("counts from the second join if a late copy of the request came after the entry was dropped", () => {
+  it("restarts the waitMs deadline if a late duplicate request re-adds a removed queue entry", () => {
     const held = [b1.holds(900, 1)];
     const rejoined = [server(10, held, ["a1"]), server(150, held), server(200, held, ["a1"])];
     expect(check({}, ...rejoined, server(290, [a1.holds(310, 2)]))).toEqual([]);
     expect(check({}, ...rejoined, server(320, [a1.holds(340, 2)]))).toHaveLength(1);
   });
 
-  it("tells a second join from the first if the server executes everything at once after a pause", () => {
+  it("recognizes that a waiter rejoined even if its removal and rejoin have the same timestamp", () => {
     const held = [b1.holds(900, 1)];
     const [joined, grant] = [server(10, held, ["a1"]), server(300, [a1.holds(320, 2)])];
     expect(check({}, joined, server(300, held), server(300, held, ["a1"]), grant)).toEqual([]);
     expect(check({}, joined, server(300, held, ["a1", "c1"]), grant)).toHaveLength(1);
   });
 
-  it("accepts a grant to the call's own late request, but not one that another request has made", () => {
+  it("accepts a grant after waitMs only if the call's own delayed request caused it", () => {
     const waited = [server(10, [b1.holds(200, 1)], ["a1"]), a1.failed(100)];
     const grantBy = (op: string) => server(300, [a1.holds(320, 2)], [], { requestedBy: [op] });
     expect(check({}, ...waited, grantBy("a1"))).toEqual([]);
     expect(check({}, ...waited, grantBy("b1"))).toHaveLength(1);
   });
 
-  it("reports a queue entry behind more than maxWaiters", () => {
+  it("reports a call that joins a queue that already has maxWaiters entries", () => {
     const third = server(10, [], ["c1", "d1", "a1"]);
     expect(check({ maxWaiters: 3 }, third)).toEqual([]);
     expect(check({ maxWaiters: 2 }, third, server(20, [], ["c1", "d1", "a1", "e1"]))).toEqual([
@@ -140,13 +140,13 @@ describe("the check `places`", () => {
   });
 });
 
-describe("the check `wake-ups`", () => {
+describe("the `wake-ups` history check", () => {
   const waits = [a1.asks(0, { claimMs: 100, ttlMs: 1000 }), server(10, [b1.holds(500, 1)], ["a1"])];
   const check = (...events: HistoryEvent[]) =>
     verdict("wake-ups", [...waits, ...events, end(2000)], { promptMs: 50, aftermathMs: 30 });
   const letIn = server(200, [a1.holds(300, 2)]);
 
-  it("reports a client that learns too late of its grant", () => {
+  it("reports a waiter that doesn't learn of its grant before the claim window ends", () => {
     expect(check(letIn, a1.granted(210, 290, 2))).toEqual([]);
     expect(check(letIn)).toEqual([
       'op a1 (client a) was granted "x" from the queue at 200 but had not found out by 305',
@@ -157,7 +157,7 @@ describe("the check `wake-ups`", () => {
     expect(check(letIn, server(260, [])), "only taken away").toHaveLength(1);
   });
 
-  it("ignores clients that gave up, miss messages, had a fault or were served before", () => {
+  it("ignores waiters that gave up, couldn't receive notifications, had a fault, or already got the lock", () => {
     expect(check(letIn, a1.failed(220))).toEqual([]);
     expect(check(fault(100, "listening", { client: "a", until: 5000 }), letIn)).toEqual([]);
     expect(check(fault(180, "nothing", { client: "a" }), letIn)).toEqual([]);
@@ -166,7 +166,7 @@ describe("the check `wake-ups`", () => {
     expect(check(a1.granted(150, 190, 1), letIn)).toEqual([]);
   });
 
-  it("uses the aftermath of the fault itself", () => {
+  it("uses a fault's own recovery period (feltMs) instead of the default aftermathMs", () => {
     const broken = (at: number, feltMs: number) => fault(at, "nothing", { client: "a", feltMs });
     expect(check(broken(180, 10), letIn)).toHaveLength(1);
     expect(check(broken(180, 30), letIn)).toEqual([]);

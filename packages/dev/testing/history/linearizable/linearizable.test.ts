@@ -14,14 +14,14 @@ const no = "not linearizable";
 const yes = "linearizable";
 const tries = { waits: false };
 
-describe("a mutex", () => {
+describe("the linearizability check for a mutex", () => {
   const first = [a1.asks(0), a1.granted(10, 100), a1.releasing(50), a1.released(60)];
 
-  it("has one holder after the other", () => {
+  it("accepts holders that take turns", () => {
     expect(verdict([...first, b1.asks(20), b1.granted(50, 150)])).toBe(yes);
   });
 
-  it("cannot have two holders, and the result names them", () => {
+  it("rejects two simultaneous holders and identifies both", () => {
     expect(
       linearizable([...first.slice(0, 2), b1.asks(20), b1.granted(49, 150), ...first.slice(2)]),
     ).toMatchObject({
@@ -34,33 +34,33 @@ describe("a mutex", () => {
   });
 
   it.each<[string, HistoryEvent[]]>([
-    ["it expires", [a1.granted(10, 50)]],
-    ["it is lost", [a1.granted(10, 100), a1.lost(50)]],
-    ["its release is never answered", [a1.granted(10, 100), a1.releasing(50)]],
+    ["the previous lease expires", [a1.granted(10, 50)]],
+    ["the previous lease is lost", [a1.granted(10, 100), a1.lost(50)]],
+    ["the previous holder sends a release that gets no reply", [a1.granted(10, 100), a1.releasing(50)]],
     [
-      "the outcome of its release is unknown",
+      "the previous holder sends a release with an unknown outcome",
       [a1.granted(10, 100), a1.releasing(50), a1.released(55, "unknown")],
     ],
-    ["the server loses it", [a1.granted(10, 100), fault(50, "exclusion")]],
-  ])("has no new holder before %s", (_, events) => {
+    ["the server loses the previous lease", [a1.granted(10, 100), fault(50, "exclusion")]],
+  ])("accepts a new holder only after %s", (_, events) => {
     expect(verdict([a1.asks(0), ...events, b1.asks(20), b1.granted(50, 150)])).toBe(yes);
     expect(verdict([a1.asks(0), ...events, b1.asks(20), b1.granted(49, 150)])).toBe(no);
   });
 
-  it("may still be held if the release is not confirmed", () => {
+  it("accepts a denied call after the previous lease expires, but not after a confirmed release", () => {
     const refused = [b1.asks(70, tries), b1.failed(80)];
     expect(verdict([a1.asks(0), a1.granted(10, 50), ...refused])).toBe(yes);
     expect(verdict([...first, ...refused])).toBe(no);
   });
 
-  describe("refuses a call that does not wait", () => {
+  describe("a denied non-waiting call", () => {
     const refused = [b1.asks(20, tries), b1.failed(30)];
 
-    it("if it is held", () => {
+    it("is accepted if the lock is held", () => {
       expect(verdict([...first, ...refused])).toBe(yes);
     });
 
-    it("but not if it is free", () => {
+    it("is reported if the lock is free", () => {
       const events = [...refused, a1.asks(40), a1.granted(50, 90)];
       expect(linearizable(events)).toMatchObject({
         verdict: no,
@@ -71,24 +71,24 @@ describe("a mutex", () => {
     });
 
     it.each<[string, HistoryEvent[]]>([
-      ["a client that is granted the lock later waits", [a1.asks(25), a1.granted(50, 90)]],
-      ["a client that gives up waits", [a1.asks(5), a1.failed(25)]],
+      ["a client that later gets the lock is waiting", [a1.asks(25), a1.granted(50, 90)]],
+      ["a client that later gives up is waiting", [a1.asks(5), a1.failed(25)]],
       ["a failed call may have left a queue entry", [a1.asks(0), a1.failed(10)]],
-      ["a call with an unknown outcome may hold it", [a1.asks(0, tries), a1.unknown(10)]],
-      ["an open call may hold it", [a1.asks(0, tries)]],
-      ["a grant is on its way to the client", [a1.asks(25, tries), a1.granted(50, 90)]],
+      ["a call with an unknown outcome may hold the lock", [a1.asks(0, tries), a1.unknown(10)]],
+      ["an unfinished call may hold the lock", [a1.asks(0, tries)]],
+      ["a reply granting the lock to another client is in flight", [a1.asks(25, tries), a1.granted(50, 90)]],
       ["the server lost its data", [fault(10, "exclusion")]],
-    ])("if %s", (_, events) => {
+    ])("is accepted if %s", (_, events) => {
       expect(verdict([...events, ...refused])).toBe(yes);
     });
 
-    it("because of a leftover only until lingerMs", () => {
+    it("is accepted only within lingerMs of a failed call that may have left a queue entry", () => {
       const events = [a1.asks(0), a1.failed(10), ...refused];
       expect(verdict(events, {}, { lingerMs: 11 })).toBe(yes);
       expect(verdict(events, {}, { lingerMs: 9 })).toBe(no);
     });
 
-    it("because of a leftover, but not after another client had the lock", () => {
+    it("is accepted twice, with another holder in between, only if two calls have unknown outcomes", () => {
       const ghost = [of("g1").asks(0, tries), of("g1").unknown(5)];
       const between = [a1.asks(40), a1.granted(41, 90), a1.releasing(50), a1.released(51)];
       const again = [c1.asks(60, tries), c1.failed(70)];
@@ -100,13 +100,13 @@ describe("a mutex", () => {
   });
 });
 
-it("a model can be given instead of what the operations say", () => {
+it("an explicit lock model overrides the capacity recorded in the history", () => {
   const events = [a1.asks(0), a1.granted(10, 100), b1.asks(20), b1.granted(30, 130)];
   expect(verdict(events, semaphoreModel(2))).toBe(yes);
   expect(verdict(events, mutexModel)).toBe(no);
 });
 
-it("a read/write lock has several readers or one writer", () => {
+it("the check accepts concurrent readers but rejects a writer that overlaps them", () => {
   const [read, write] = [1, Number.POSITIVE_INFINITY].map((weight) => ({
     capacity: Number.POSITIVE_INFINITY,
     weight,
@@ -117,8 +117,8 @@ it("a read/write lock has several readers or one writer", () => {
   expect(verdict([...readers, c1.asks(20, write), c1.granted(100, 130)])).toBe(yes);
 });
 
-describe("several names", () => {
-  it("are checked one by one, and the first violation is returned", () => {
+describe("the linearizability check for multiple locks", () => {
+  it("checks each lock separately and returns the earliest violation", () => {
     const trouble = (name: string, at: number) =>
       [of(`a${name}`), of(`b${name}`)].flatMap((one, i) => [
         one.asks(at, { names: [name] }),
@@ -128,14 +128,14 @@ describe("several names", () => {
     expect(linearizable(events)).toMatchObject({ verdict: no, name: "x", at: 12 });
   });
 
-  it("can be refused if one of them is held", () => {
+  it("accepts a denied multi-lock call if one of its locks is held", () => {
     const held = [a1.asks(0, { names: ["y"] }), a1.granted(1, 500)];
     const refused = [b1.asks(10, { names: ["x", "y"], waits: false }), b1.failed(20)];
     expect(verdict([...held, ...refused])).toBe(yes);
   });
 });
 
-it("a search that takes too long is undecided", () => {
+it("the verdict is 'undecided' if the search exceeds maxSteps", () => {
   const events = [a1.asks(0), a1.granted(10, 100), b1.asks(0), b1.granted(120, 200)];
   expect(verdict(events, {}, { maxSteps: 2 })).toBe("undecided");
   expect(verdict(events, {}, { maxSteps: 20 })).toBe(yes);

@@ -32,12 +32,12 @@ const verdictOf = (some: readonly Item[], capacity: number) => {
   return typeof found === "string" ? found : "not linearizable";
 };
 
-describe("the search has the same result as trying every order", () => {
+describe("the linearizability search", () => {
   it.each([
     ["for a mutex", 1, 1, 6],
-    ["for two permits", 2, 1, 6],
-    ["for three permits by weight", 3, 3, 5],
-  ])("%s", (_, capacity, weights, most) => {
+    ["for a semaphore with two permits", 2, 1, 6],
+    ["for a weighted semaphore with three permits", 3, 3, 5],
+  ])("gives the same verdict as brute force %s", (_, capacity, weights, most) => {
     const answers = { linearizable: 0, "not linearizable": 0 };
     fc.assert(
       fc.property(items(most, weights), (some) => {
@@ -53,8 +53,8 @@ describe("the search has the same result as trying every order", () => {
   });
 });
 
-describe("the position where the search fails", () => {
-  it("ends the shortest part of the history that cannot be explained", () => {
+describe("a failed linearizability search", () => {
+  it("points to the end of the shortest history prefix that isn't linearizable", () => {
     fc.assert(
       fc.property(items(6, 2), (some) => {
         const found = search(some, { capacity: 2, budget: new Budget(1_000_000) });
