@@ -21,7 +21,7 @@ function msBetween(earlier: number, later: number): number {
 }
 
 describe.skipIf(!realRedis())("a client process is frozen (SIGSTOP)", () => {
-  it("P5 a holder that resumes after its lease sees the loss at once, and a guard refuses its write", async () => {
+  it("P5 a holder that resumes after its lease expired sees the loss immediately, and a guard rejects its write", async () => {
     await using scene = await startScene();
     await using sleeper = await startClientProcess(scene.url);
     await sleeper.ask("acquire", "frozen", { ttlMs: 2000, renew: true });
@@ -39,7 +39,7 @@ describe.skipIf(!realRedis())("a client process is frozen (SIGSTOP)", () => {
     expect(await next.release()).toBe("released");
   });
 
-  it("P7 a waiter delays the next one by its claim window, and does not use its grant when it resumes", async () => {
+  it("P7 a frozen waiter delays the next waiter by claimMs, and rejoins the queue when it resumes", async () => {
     await using scene = await startScene();
     await using sleeper = await startClientProcess(scene.url);
     const { locks } = scene.client();
@@ -64,7 +64,7 @@ describe.skipIf(!realRedis())("a client process is frozen (SIGSTOP)", () => {
 });
 
 describe.skipIf(!realRedis())("a client process is killed (SIGKILL)", () => {
-  it("a lease that was waited for lasts for its whole ttlMs without its process", async () => {
+  it("a lease acquired after waiting keeps its full ttlMs after the process dies", async () => {
     await using scene = await startScene();
     await using client = await startClientProcess(scene.url);
     const { locks } = scene.client();
@@ -79,7 +79,7 @@ describe.skipIf(!realRedis())("a client process is killed (SIGKILL)", () => {
     expect((holder?.expiresAt ?? 0) - Date.now()).toBeGreaterThan(500_000);
   });
 
-  it("P7 a holder and its 50 waiters delay the next client by its lease and two claim windows", async () => {
+  it("P7 a dead holder and 50 dead waiters delay the next client by about the TTL plus twice claimMs at most", async () => {
     await using scene = await startScene();
     await using crowd = await startClientProcess(scene.url);
     const { locks } = scene.client();
@@ -96,7 +96,7 @@ describe.skipIf(!realRedis())("a client process is killed (SIGKILL)", () => {
     expect(lateMs).toBeLessThan(2 * CLAIM_MS + LATE_MS);
   });
 
-  it("P4 a grant that never reached its client blocks the name for no longer than its lease", async () => {
+  it("P4 a lock whose acquire reply never reached the client is free again after its TTL", async () => {
     const ttlMs = 3000;
     await using scene = await startScene();
     await using client = await startClientProcess(scene.url);

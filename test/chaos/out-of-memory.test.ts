@@ -14,12 +14,12 @@ async function fill({ redis }: Scene): Promise<() => Promise<unknown>> {
 
 const KINDS: [string, (locks: Locks) => Promise<Lease>][] = [
   ["a mutex", (locks) => locks.acquire("full")],
-  ["a permit", (locks) => locks.semaphore("full", { permits: 2 }).acquire()],
-  ["several names", (locks) => locks.acquireAll(["full", "other"])],
+  ["a semaphore permit", (locks) => locks.semaphore("full", { permits: 2 }).acquire()],
+  ["multiple locks", (locks) => locks.acquireAll(["full", "other"])],
 ];
 
 describe.skipIf(!realRedis())("redis-server is out of memory", () => {
-  it.each(KINDS)("refuses %s with a clear error, and grants it when there is room", async (_, take) => {
+  it.each(KINDS)("acquiring %s fails with an out-of-memory error, and succeeds once memory is available", async (_, take) => {
     await using scene = await startScene();
     const { locks } = scene.client();
     const makeRoom = await fill(scene);
@@ -29,7 +29,7 @@ describe.skipIf(!realRedis())("redis-server is out of memory", () => {
   });
 
   it.each(KINDS)(
-    "refuses the release of %s, which the client completes when there is room",
+    "releasing %s fails, and the client completes the release once memory is available",
     async (_, take) => {
       await using scene = await startScene();
       const { locks } = scene.client();
@@ -41,7 +41,7 @@ describe.skipIf(!realRedis())("redis-server is out of memory", () => {
     },
   );
 
-  it("P5 a holder whose renewals are refused loses its lease, and nobody has it at the same time", async () => {
+  it("P5 a holder whose renewals fail loses its lease no later than it expires on the server", async () => {
     await using scene = await startScene();
     const lease = await scene.client().locks.acquire("renewed", { ttlMs: 2000, renew: true });
     const makeRoom = await fill(scene);
@@ -53,7 +53,7 @@ describe.skipIf(!realRedis())("redis-server is out of memory", () => {
     expect((await scene.client().locks.acquire("renewed")).fence).toBeGreaterThan(lease.fence);
   });
 
-  it("a holder keeps its lease if there is room again before it ends", async () => {
+  it("a holder keeps its lease if memory becomes available before the lease expires", async () => {
     await using scene = await startScene();
     const { locks, events } = scene.client();
     const lease = await locks.acquire("renewed", { ttlMs: 6000, renew: true });
@@ -67,7 +67,7 @@ describe.skipIf(!realRedis())("redis-server is out of memory", () => {
     expect(await lease.release()).toBe("released");
   });
 
-  it("a waiter is served after a refused release, when there is room", async () => {
+  it("a waiter gets the lock after a failed release once memory is available", async () => {
     await using scene = await startScene();
     const { locks } = scene.client();
     const lease = await locks.acquire("waited-for", { ttlMs: 600_000 });

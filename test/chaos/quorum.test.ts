@@ -44,7 +44,7 @@ async function untilVoting(client: Client, node: Scene): Promise<void> {
 }
 
 describe.skipIf(!realRedis())("the nodes of a quorum change while locks are held", () => {
-  it("P1 P2 three, four, three nodes: clients with the old and the new list exclude each other", async () => {
+  it("P1 P2 clients with the old and new node lists stay mutually exclusive as a node is added and another removed", async () => {
     await using stack = new AsyncDisposableStack();
     const [a, b, c, d] = [
       stack.use(await startScene()),

@@ -3,8 +3,8 @@ import { startScene } from "../service/alerts/fixture.ts";
 import { onRealEngine } from "../support/fixture.ts";
 
 // Unlike redis-server, the virtual-time engine accepts transactions when full.
-onRealEngine("the lock service with a full database", (fixture) => {
-  it("revokes an API key", async () => {
+onRealEngine("the lock service when Redis is out of memory", (fixture) => {
+  it("can still revoke an API key", async () => {
     const scene = await startScene(fixture);
     const body = { label: "leaked", scopes: ["locks:read"] };
     const { id, key } = (await scene.call("POST", "/v1/keys", { body })).json;

@@ -6,7 +6,7 @@ import { Holds, startLoad } from "./support/load.ts";
 
 type Strike = (scene: Scene) => unknown;
 
-describe.skipIf(!realRedis())("the server or the network stands still for longer than a lease lasts", () => {
+describe.skipIf(!realRedis())("the server or network stalls for longer than the lease TTL", () => {
   /** Long enough for two clients to join the queue on a busy machine. */
   const TTL_MS = 4000;
   const PATIENCE = { timeout: TTL_MS, interval: 20 };
@@ -22,7 +22,7 @@ describe.skipIf(!realRedis())("the server or the network stands still for longer
     ["requests do not arrive", ({ toGateway }) => toGateway.stall("up"), goOn],
     ["replies do not arrive", ({ toGateway }) => toGateway.stall("down"), goOn],
   ])(
-    "P1 P5 %s: the holder is notified in time, there is never more than one, and waiters continue",
+    "P1 P5 if %s, the holder is notified before expiry, holders never overlap, and waiters get the lock",
     async (_, stop, resume) => {
       await using scene = await startScene();
       const holder = scene.client();
@@ -67,10 +67,10 @@ describe.skipIf(!realRedis())("the server or the network stands still for longer
 
 describe.skipIf(!realRedis())("connections break under load", () => {
   it.each<[string, Strike]>([
-    ["redis-server drops those for commands", ({ redis }) => redis.client("KILL", "TYPE", "normal")],
-    ["redis-server drops those for notifications", ({ redis }) => redis.client("KILL", "TYPE", "pubsub")],
-    ["clients lose the gateway", ({ toGateway }) => toGateway.cut()],
-  ])("P1 P3 %s: every client gets the lock, and never two at the same time", async (_, strike) => {
+    ["redis-server drops command connections", ({ redis }) => redis.client("KILL", "TYPE", "normal")],
+    ["redis-server drops pub/sub connections", ({ redis }) => redis.client("KILL", "TYPE", "pubsub")],
+    ["clients are disconnected from the gateway", ({ toGateway }) => toGateway.cut()],
+  ])("P1 P3 if %s, every client gets the lock and holders never overlap", async (_, strike) => {
     await using scene = await startScene();
     const clients = Array.from({ length: 5 }, () => scene.client());
     await using load = startLoad(clients, "broken");
@@ -90,7 +90,7 @@ describe.skipIf(!realRedis())("connections break under load", () => {
 });
 
 describe.skipIf(!realRedis())("redis-server crashes", () => {
-  it("P1 after syncing every write: never more than one holder, even if every third one sees a crash", async () => {
+  it("P1 with appendfsync always, holders never overlap even if Redis crashes during every third lease", async () => {
     await using scene = await startScene(["--appendonly", "yes", "--appendfsync", "always"]);
     const onlooker = scene.client();
     let grants = 0;

@@ -29,7 +29,7 @@ beforeAll(async () => {
 });
 afterAll(() => service[Symbol.asyncDispose]());
 
-it("the API knows which lease was renewed and which waiters are gone", async () => {
+it("the HTTP API reports which leases were renewed and which waiters have disconnected", async () => {
   const [never, renewed] = (await api("locks?sort=name&prefix=view:")).locks;
   expect(never).toMatchObject({ gone: never.waiting, holder: { renewedAt: never.holder.since } });
   expect(never.waiting).toBeGreaterThan(0);
@@ -39,13 +39,13 @@ it("the API knows which lease was renewed and which waiters are gone", async () 
   );
 });
 
-describe.each(["the service", "the database"])("through %s", (way) => {
+describe.each(["the service", "the database"])("the CLI connected to %s", (way) => {
   const env = () =>
     way === "the service"
       ? { HOLDFAST_URL: service.url, HOLDFAST_API_KEY: KEY }
       : { UPSTASH_REDIS_REST_URL: service.gateway.url, UPSTASH_REDIS_REST_TOKEN: "redis-token" };
 
-  it("ls shows the same", async () => {
+  it("ls shows the same renewals and disconnected waiters as the HTTP API", async () => {
     const { waiting } = await api("locks/view:never");
     const { out } = await cli.run(["ls", "--prefix", "view:", "--json"], { env: env() });
     expect(JSON.parse(out).locks).toMatchObject([
@@ -58,7 +58,7 @@ describe.each(["the service", "the database"])("through %s", (way) => {
   });
 });
 
-it("a list of 1,000 locks takes one request to the service for each page", async () => {
+it("listing 1,000 locks takes one request to the service per page", async () => {
   for (let from = 0; from < 1000; from += 50) {
     const names = Array.from({ length: 50 }, (_, i) => `many:${from + i}`);
     await service.beside.acquireAll(names, { ttlMs: 600_000, renew: false });

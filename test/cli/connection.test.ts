@@ -7,24 +7,24 @@ import { redisServerPath, startRedisServer } from "../../packages/dev/testing/no
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
 import { commandLine } from "./cli.ts";
 
-onRealEngine("the connection of the command line", (fixture) => {
+onRealEngine("CLI connection settings", (fixture) => {
   const cli = commandLine();
   const run = (env: Record<string, string>) =>
     cli.run(["lock", fixture.name(), "--", "echo", "ran"], { env });
   const vercel = () => ({ KV_REST_API_URL: fixture.gateway.url, KV_REST_API_TOKEN: TOKEN });
 
-  it("can be read from the variables that Vercel sets", async () => {
+  it("connects using Vercel's KV_REST_API_URL and KV_REST_API_TOKEN", async () => {
     expect(await run(vercel())).toMatchObject({ code: 0, out: "ran\n" });
   });
 
-  it("can be read from the variables without REST, also by doctor", async () => {
+  it("lock and doctor connect using UPSTASH_REDIS_URL and UPSTASH_REDIS_TOKEN", async () => {
     const env = { UPSTASH_REDIS_URL: fixture.gateway.url, UPSTASH_REDIS_TOKEN: TOKEN };
     expect(await run(env)).toMatchObject({ code: 0, out: "ran\n" });
     const { out } = await cli.run(["doctor", "--json"], { env });
     expect(JSON.parse(out)).toMatchObject({ ok: true, database: { over: "REST" } });
   });
 
-  it.skipIf(redisServerPath() === null)("can be redis://, with ioredis", async () => {
+  it.skipIf(redisServerPath() === null)("connects to a redis:// URL in HOLDFAST_REDIS_URL, and reports authentication and connection errors", async () => {
     await using redis = await startRedisServer();
     const env = { HOLDFAST_REDIS_URL: redis.url };
     expect(await run(env)).toMatchObject({ code: 0, out: "ran\n", err: "" });
@@ -42,35 +42,35 @@ onRealEngine("the connection of the command line", (fixture) => {
   });
 
   it.each<[string, Record<string, string>, number, RegExp]>([
-    ["a missing connection", {}, 78, /UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN/],
-    ["half a connection", { KV_REST_API_URL: "https://x" }, 78, /KV_REST_API_TOKEN is not/],
+    ["no connection variables are set", {}, 78, /UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN/],
+    ["a URL is set without a token", { KV_REST_API_URL: "https://x" }, 78, /KV_REST_API_TOKEN is not/],
     [
-      "a mistake in a variable without REST",
+      "UPSTASH_REDIS_TOKEN contains an invalid character",
       { UPSTASH_REDIS_URL: "http://127.0.0.1:1", UPSTASH_REDIS_TOKEN: "token;" },
       78,
       /^holdfast: UPSTASH_REDIS_TOKEN contains ";"/,
     ],
     [
-      "the variable of a namespace",
+      "HOLDFAST_NAMESPACE is set together with HOLDFAST_URL",
       { HOLDFAST_URL: "http://x", HOLDFAST_API_KEY: "key", HOLDFAST_NAMESPACE: "a" },
       64,
       /^holdfast: HOLDFAST_NAMESPACE and --namespace /,
     ],
-    ["a host", { HOLDFAST_URL: "localhost:8787", HOLDFAST_API_KEY: "key" }, 64, /HOLDFAST_URL must/],
-    ["a wrong token", { UPSTASH_REDIS_REST_TOKEN: "wrong-secret" }, 77, /^(?!.*wrong-secret)/],
+    ["HOLDFAST_URL has no scheme", { HOLDFAST_URL: "localhost:8787", HOLDFAST_API_KEY: "key" }, 64, /HOLDFAST_URL must/],
+    ["the token is wrong", { UPSTASH_REDIS_REST_TOKEN: "wrong-secret" }, 77, /^(?!.*wrong-secret)/],
     [
-      "another protocol",
+      "the REST URL starts with redis://",
       { UPSTASH_REDIS_REST_URL: "redis://localhost" },
       64,
       /^holdfast: UPSTASH_REDIS_REST_URL must start with https:\/\/\. For a TCP \(redis:\/\/\) URL, use HOLDFAST_REDIS_URL\.\n$/,
     ],
     [
-      "an unclosed quote",
+      "the token has an unclosed quote",
       { UPSTASH_REDIS_REST_TOKEN: '"quoted' },
       64,
       /^holdfast: UPSTASH_REDIS_REST_TOKEN must be the value alone, without quotes/,
     ],
-  ])("the error names %s", async (_what, env, code, text) => {
+  ])("exits with a specific error if %s", async (_what, env, code, text) => {
     const rest = { UPSTASH_REDIS_REST_URL: fixture.gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN };
     const others = Object.keys(env).some((name) => name in rest) ? rest : {};
     expect(await run({ ...others, ...env })).toMatchObject({
@@ -93,23 +93,23 @@ onRealEngine("the connection of the command line", (fixture) => {
     afterAll(() => void proxy.close());
     const inside = { UPSTASH_REDIS_REST_URL: "http://redis.invalid", UPSTASH_REDIS_REST_TOKEN: TOKEN };
 
-    it.each(["http://", ""])("it works: %s127.0.0.1:…", async (scheme) => {
+    it.each(["http://", ""])("connects through HTTP_PROXY=%s127.0.0.1:PORT", async (scheme) => {
       const { port } = proxy.address() as AddressInfo;
       const env = { ...inside, HTTP_PROXY: `${scheme}127.0.0.1:${port}` };
       expect(await run(env)).toMatchObject({ code: 0, out: "ran\n", err: "" });
     });
 
     it.each([
-      ["a proxy that does not answer", "HTTP_PROXY", {}, "Requests go through the proxy set in HTTP_PROXY"],
+      ["the proxy is unreachable", "HTTP_PROXY", {}, "Requests go through the proxy set in HTTP_PROXY"],
       [
-        "a version of Node that cannot use it",
+        "the Node version has no proxy support",
         "HTTPS_PROXY",
         {
           NODE_OPTIONS: `--import=data:text/javascript,import(${encodeURIComponent("'node:http'")}).then(h=>{delete(h.default.setGlobalProxyFromEnv)})`,
         },
         "ignores it. Use Node 24.14 or newer",
       ],
-    ])("the error names %s", async (_what, variable, env, text) => {
+    ])("exits with code 69 and explains the cause if %s", async (_what, variable, env, text) => {
       const unused = `http://127.0.0.1:${await freePort()}`;
       expect(await run({ ...inside, [variable]: unused, ...env })).toMatchObject({
         code: 69,

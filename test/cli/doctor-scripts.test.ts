@@ -11,7 +11,7 @@ import { examine } from "../../packages/cli/doctor/run-checks.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
 import { changingScripts, ERROR_FORMS, withErrorsAs } from "../support/script-rewriter.ts";
 
-onRealEngine("doctor on a server whose scripts differ from those of Redis", (f) => {
+onRealEngine("holdfast doctor on a server whose Lua scripting differs from Redis", (f) => {
   /** Runs a check on Redis, rewriting each script to emulate a different server. */
   async function check(which: Check, change: (source: string) => string) {
     const real = restDatabase(f.gateway.url, TOKEN);
@@ -24,7 +24,7 @@ onRealEngine("doctor on a server whose scripts differ from those of Redis", (f) 
     return findings[0];
   }
 
-  it.each(ERROR_FORMS)("it is an error if a failed command returns %s", async (form) => {
+  it.each(ERROR_FORMS)("reports an error if redis.pcall returns %s for a failed command", async (form) => {
     expect(await check(scriptErrors, withErrorsAs(form))).toMatchObject({
       status: "problem",
       severity: "error",
@@ -32,7 +32,7 @@ onRealEngine("doctor on a server whose scripts differ from those of Redis", (f) 
   });
 
   it.each([onceDuplicate, jobDuplicate, firstDuplicate])(
-    "it is an error if a duplicate runs: $id",
+    "reports an error if a duplicate call runs again in the $id check",
     async (which) => {
       const forgetting = (source: string) => `
       if redis.call('TYPE', KEYS[1]).ok == 'string' and #KEYS == 1 then redis.call('DEL', KEYS[1]) end
@@ -55,7 +55,7 @@ onRealEngine("doctor on a server whose scripts differ from those of Redis", (f) 
     end }
     ${source}`;
 
-  it.each(PAYLOADS)("it is an error if RESTORE makes a string of $what", async ({ what, dump }) => {
+  it.each(PAYLOADS)("reports an error if RESTORE creates a string instead of $what", async ({ what, dump }) => {
     const finding = await check(lifetimes, restoring(dump, "real.call('SET', key, 'x', 'PX', 10000)"));
     expect(finding).toMatchObject({
       status: "problem",
@@ -64,7 +64,7 @@ onRealEngine("doctor on a server whose scripts differ from those of Redis", (f) 
     });
   });
 
-  it.each(PAYLOADS)("it is a warning if RESTORE refuses $what", async ({ dump }) => {
+  it.each(PAYLOADS)("reports a warning if RESTORE rejects $what", async ({ dump }) => {
     const finding = await check(lifetimes, restoring(dump, "{ err = 'ERR foreign payload' }"));
     expect(finding).toMatchObject({ severity: "warning", found: "ERR foreign payload" });
   });
@@ -75,7 +75,7 @@ onRealEngine("doctor on a server whose scripts differ from those of Redis", (f) 
     [1000, { status: "problem", severity: "warning", cure: expect.stringContaining("acquireAll") }],
     [50, { status: "problem", severity: "error", found: expect.stringContaining("too much") }],
     [-1, { status: "unknown", severity: "warning" }],
-  ])("a limit of %i kB for each script is found", async (limitKb, expected) => {
+  ])("reports the expected finding for a script memory limit of %i kB", async (limitKb, expected) => {
     const limited = (source: string) => `
       collectgarbage()
       collectgarbage('stop')
@@ -88,7 +88,7 @@ onRealEngine("doctor on a server whose scripts differ from those of Redis", (f) 
   });
 });
 
-it("doctor tries every payload that a script restores", () => {
+it("holdfast doctor checks every RESTORE payload that the Lua scripts use", () => {
   const packages = fileURLToPath(new URL("../../packages/", import.meta.url));
   const lua = globSync(`${packages}{sdk,service}/*/lua/**/*.lua`).map((file) => readFileSync(file, "utf8"));
   // A dump ends with its version and a checksum.

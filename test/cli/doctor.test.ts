@@ -43,7 +43,7 @@ async function examine(way: Way, ...options: string[]) {
 }
 
 onRealEngine("holdfast doctor over REST", (f) => {
-  it("finds no problem, and leaves nothing behind", async () => {
+  it("finds no problems in a healthy database, and leaves no keys behind", async () => {
     await f.gateway.command("FLUSHALL");
     const { report, checks } = await examine({ rest: f.gateway.url });
     expect(report.checks.filter(({ status }) => status !== "fine").map(({ check }) => check)).toEqual([
@@ -63,7 +63,7 @@ onRealEngine("holdfast doctor over REST", (f) => {
     expect(await f.gateway.command("DBSIZE")).toBe(0);
   });
 
-  it("leaves the application's list of jobs as it was, also in the longest namespace", async () => {
+  it("leaves the application's job list unchanged, even with a maximum-length namespace", async () => {
     const namespace = "n".repeat(64);
     const cron = createCron({ store: restStore({ url: f.gateway.url, token: TOKEN }), namespace });
     await cron.run({ job: f.name(), occurrence: "first" }, () => {});
@@ -75,7 +75,7 @@ onRealEngine("holdfast doctor over REST", (f) => {
     expect(await list()).toEqual(before);
   });
 
-  it("counts billed commands like the server", async () => {
+  it("counts the same number of billed commands as the server", async () => {
     let counted = 0;
     const store = billed(restStore({ url: f.gateway.url, token: TOKEN }), (commands) => {
       counted += commands;
@@ -103,7 +103,7 @@ onRealEngine("holdfast doctor over REST", (f) => {
     for (const secret of [TOKEN, "127.0.0.1", String(f.gateway.port)]) expect(out).not.toContain(secret);
   });
 
-  it("a possible eviction of locks is an error, with advice", async () => {
+  it("reports an error and recommends noeviction if Redis could evict locks", async () => {
     await f.gateway.command("CONFIG", "SET", "maxmemory", "200mb", "maxmemory-policy", "volatile-ttl");
     try {
       const { report, checks } = await examine({ rest: f.gateway.url });
@@ -121,7 +121,7 @@ onRealEngine("holdfast doctor over REST", (f) => {
     }
   });
 
-  it("after an interrupt, it cleans up and ends by the signal", async () => {
+  it("deletes its keys and exits by the same signal on SIGINT", async () => {
     await f.gateway.command("FLUSHALL");
     const running = cli.start(["doctor", "--script-limit"], { env: envOf({ rest: f.gateway.url }) });
     await expect.poll(() => f.gateway.command("DBSIZE"), { timeout: 15_000, interval: 2 }).toBeGreaterThan(0);
@@ -131,14 +131,14 @@ onRealEngine("holdfast doctor over REST", (f) => {
   });
 });
 
-describe("holdfast doctor with problems", () => {
+describe("holdfast doctor with a misconfigured or limited database", () => {
   async function newGateway(options?: GatewayOptions) {
     const gateway = await startGateway({ port: 0, tokens: TOKEN, ...options });
     onTestFinished(() => gateway.close());
     return gateway;
   }
 
-  it("a wrong token is reported with advice, before its consequences", async () => {
+  it("reports a wrong token with advice, without printing the token", async () => {
     const gateway = await newGateway();
     const { report, checks, out } = await examine({ rest: gateway.url, token: "wrong-secret-token" });
     const cure = expect.stringContaining("token");
@@ -148,7 +148,7 @@ describe("holdfast doctor with problems", () => {
     expect(out).not.toContain("wrong-secret");
   });
 
-  it("a read-only token and a limit of the request size are reported", async () => {
+  it("reports a read-only token and a request size limit", async () => {
     const gateway = await newGateway({
       maxRequestBytes: 100_000,
       tokens: [
@@ -166,7 +166,7 @@ describe("holdfast doctor with problems", () => {
     });
   });
 
-  it("a used-up plan is not blamed on the token", async () => {
+  it("reports an exceeded plan limit as a plan problem, not a token problem", async () => {
     const error = "ERR This database has reached current Fixed plan limits.";
     await using stopped = await serve((_, answer) => answer.writeHead(403).end(JSON.stringify({ error })));
     const { checks, statuses } = await examine({ rest: stopped.url });
@@ -174,7 +174,7 @@ describe("holdfast doctor with problems", () => {
     expect(Object.values(statuses)).not.toContain("not-allowed");
   });
 
-  it("a web page is reported as not being Redis", async () => {
+  it("advises checking the URL if it returns a web page", async () => {
     await using page = await serve((_, answer) => answer.end("<!doctype html>"));
     const { checks } = await examine({ rest: page.url });
     const cure = expect.stringContaining("Check the URL");
@@ -184,7 +184,7 @@ describe("holdfast doctor with problems", () => {
   it.each([
     ["REST", (port: number) => ({ rest: `http://127.0.0.1:${port}` })],
     ["TCP", (port: number) => ({ redis: `redis://127.0.0.1:${port}` })],
-  ])("a database that does not answer over %s is reported within 20 seconds", async (_, way) => {
+  ])("reports within 20 seconds that the database does not respond over %s", async (_, way) => {
     await using silent = await startTcpProxy((await newGateway()).port);
     silent.stall("both");
     const began = performance.now();
@@ -195,14 +195,14 @@ describe("holdfast doctor with problems", () => {
     expect(report.checks).toHaveLength(19);
   });
 
-  it("strict key locking causes no problem, and the time limit of scripts can be measured", async () => {
+  it("finds no problems with strict key locking, and measures script run time with --script-limit", async () => {
     const gateway = await newGateway({ strictKeyLocking: true });
     const { report, checks } = await examine({ rest: gateway.url }, "--script-limit");
     expect(report.checks.filter(({ severity }) => severity !== "none")).toEqual([]);
     expect(checks["script-limit"]).toMatchObject({ status: "fine", data: { ranMs: expect.any(Number) } });
   });
 
-  it("a database 300 ms away is slow, not unsafe", async () => {
+  it("passes with advice about latency if the round trip takes 300 ms", async () => {
     const gateway = await newGateway();
     await using far = await startTcpProxy(gateway.port);
     far.delayMs = 150;
@@ -214,7 +214,7 @@ describe("holdfast doctor with problems", () => {
     expect(report.ok).toBe(true);
   });
 
-  it("without event streams, waiters still get locks", async () => {
+  it("reports wake-ups as unsupported but lock handover as working if /subscribe is unavailable", async () => {
     const gateway = await newGateway();
     await using front = await serve(async (request, answer) => {
       if (request.url?.startsWith("/subscribe"))
@@ -251,7 +251,7 @@ describe.skipIf(redisServerPath() === null && !process.env.CI)("holdfast doctor 
   const as = (user: string, password = "a-secret-password") =>
     examine({ redis: `redis://${user}:${password}@127.0.0.1:${port}` });
 
-  it("with the documented ACL locks work, and missing optional rights are no error", async () => {
+  it("passes with the documented ACL, even though optional permissions are missing", async () => {
     const { report, statuses, out } = await as("documented");
     expect(report).toMatchObject({ ok: true, keysLeft: 0, database: { over: "TCP" } });
     expect(statuses).toMatchObject({
@@ -286,18 +286,18 @@ describe.skipIf(redisServerPath() === null && !process.env.CI)("holdfast doctor 
     ],
     ["elsewhere", { commands: { status: "not-allowed", cure: expect.stringContaining('"~holdfast:*"') } }],
     ["partly", { commands: { status: "not-allowed", cure: "Add +hset +zadd to the Redis user's ACL." } }],
-  ])("missing rights of a user are reported: %s", async (user, found) => {
+  ])("reports the missing ACL permissions of the Redis user named %s", async (user, found) => {
     expect((await as(user)).checks).toMatchObject(found);
   });
 
-  it("a wrong password is reported", async () => {
+  it("reports a wrong password without printing the credentials", async () => {
     const { checks, report, out } = await as("partly", "wrong-password");
     expect(checks.connection).toMatchObject({ status: "not-allowed", severity: "error" });
     expect(report.keysLeft).toBe(0);
     expect(out).not.toMatch(/wrong-password|partly/);
   });
 
-  it("it reports the number of replicas, and a replica as read-only", async () => {
+  it("reports a primary's replica count, and reports an error if connected to a replica", async () => {
     await using redis = await startReplicatedRedis({ replicas: 1 });
     const primary = await examine({ redis: redis.primary.url });
     expect(primary.checks.replicas).toMatchObject({ status: "fine", data: { replicas: 1 } });
@@ -306,7 +306,7 @@ describe.skipIf(redisServerPath() === null && !process.env.CI)("holdfast doctor 
     expect(replica.checks.replicas).toMatchObject({ status: "problem", severity: "error", cure });
   });
 
-  it("one endpoint with several slots, as for hosted clusters, is supported", async () => {
+  it("passes on a cluster that serves all slots from one endpoint, as hosted clusters do", async () => {
     await using redis = await startRedisServer({
       args: ["--cluster-enabled", "yes", "--cluster-port", `${await freePort()}`],
     });
@@ -321,7 +321,7 @@ describe.skipIf(redisServerPath() === null && !process.env.CI)("holdfast doctor 
     expect(report.ok).toBe(true);
   });
 
-  it("a single server of a cluster is reported", async () => {
+  it("reports an error if connected to a single node of a multi-node cluster", async () => {
     await using cluster = await startRedisCluster();
     const { checks } = await examine({ redis: cluster.masters[0]?.url ?? "" });
     const cure = expect.stringContaining("new Cluster");

@@ -7,7 +7,7 @@ import { commandLine } from "./cli.ts";
 // Each script must produce the same output whether "$@" is `flock FILE` or `holdfast lock NAME --`.
 const SCRIPTS: readonly (readonly [what: string, script: string, said: string])[] = [
   [
-    "words, streams and descriptors",
+    "arguments, standard streams, and file descriptors",
     `mkfifo $TMP/$$
      exec 3>&1 5<>$TMP/$$ 7</dev/null 9<<<nine
      printf in | "$@" sh -c '
@@ -19,9 +19,9 @@ const SCRIPTS: readonly (readonly [what: string, script: string, said: string])[
      ' <(echo " by name") 'a  b' "it's" '"so"' '$HOME' '*' '' -- '\\n' ü`,
     `[a  b][it's]["so"][$HOME][*][][--][\\n][ü]in by name\nnine\nthree\n/proc/self/fd/7\nboth ends\n`,
   ],
-  ["nohup", `nohup "$@" sh -c 'kill -HUP $$; echo lives' 2>/dev/null </dev/null`, "lives\n"],
+  ["the effect of nohup", `nohup "$@" sh -c 'kill -HUP $$; echo lives' 2>/dev/null </dev/null`, "lives\n"],
   [
-    "nohup in a terminal, from a shell that does not set `_`",
+    "the effect of nohup in a terminal if the shell does not set `_`",
     `nohup env -u _ "$@" sh -c 'kill -HUP $$; echo lives' 2>/dev/null 0>/dev/null`,
     "lives\n",
   ],
@@ -32,11 +32,11 @@ const SCRIPTS: readonly (readonly [what: string, script: string, said: string])[
     "lives\n140\n",
   ],
   [
-    "signals that the shell ignores only for itself",
+    "default handling of signals that only the parent shell ignores",
     `"$@" sh -c 'kill -QUIT $$; echo lives'; echo $?`,
     "131\n",
   ],
-  ["the limit of open files", `ulimit -Sn 123; "$@" sh -c 'ulimit -Sn'; echo $?`, "123\n0\n"],
+  ["the open file limit", `ulimit -Sn 123; "$@" sh -c 'ulimit -Sn'; echo $?`, "123\n0\n"],
 ];
 
 /** Without --norc, bash would treat Node's pipes as a network connection and read the user's settings. */
@@ -49,21 +49,21 @@ const inBash = (script: string) => (words: readonly string[]) => [
   ...words,
 ];
 
-onRealEngine("holdfast lock passes on the same as flock(1)", (fixture) => {
+onRealEngine("holdfast lock as a drop-in replacement for flock(1)", (fixture) => {
   const cli = commandLine(() => fixture.gateway);
 
   it.skipIf(process.platform !== "linux").each([
     ["nosuch", 127, '"nosuch": command not found'],
     ["./nosuch", 127, '"./nosuch": command not found'],
     ["/tmp", 126, '"/tmp": cannot be executed (EACCES)'],
-  ])("and reports itself that %s cannot be started", async (command, code, said) => {
+  ])("prints its own error message if the command %s cannot be started", async (command, code, said) => {
     const ended = await cli.run(["lock", fixture.name(), "--", command], {
       through: inBash(`ulimit -Sn 123; "$@"; exit $?`),
     });
     expect(ended).toMatchObject({ code, err: `holdfast: ${said}.\n` });
   });
 
-  it.skipIf(process.platform !== "linux").each(SCRIPTS)("%s", async (_what, script, said) => {
+  it.skipIf(process.platform !== "linux").each(SCRIPTS)("preserves %s", async (_what, script, said) => {
     const TMP = cli.file("");
     const env = { PATH: process.env.PATH, TMP };
     const flock = ["flock", cli.file("lock")];

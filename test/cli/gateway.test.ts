@@ -18,14 +18,14 @@ const urlOf = async (gateway: CliProcess) => {
 const ping = (url: string, token: string) =>
   fetch(url, { method: "POST", headers: { authorization: `Bearer ${token}` }, body: '["PING"]' });
 
-test("starts with the default token and prints the settings to use", async () => {
+test("holdfast-gateway starts with the default token and prints the environment variables to use", async () => {
   const gateway = run(["--port", "0"]);
   const url = await urlOf(gateway);
   expect(gateway.out()).toContain("UPSTASH_REDIS_REST_TOKEN=local-token");
   expect((await ping(url, "local-token")).status).toBe(200);
 });
 
-test("takes tokens from options and environment and never prints them", async () => {
+test("holdfast-gateway reads tokens from options and the environment, and never prints them", async () => {
   const tokens = ["--read-only-token", "reader-secret", "--admin-token", "admin-secret"];
   const gateway = run(["--port", "0", ...tokens], { UPSTASH_REDIS_REST_TOKEN: "env-secret" });
   const url = await urlOf(gateway);
@@ -41,7 +41,7 @@ test.each([
   [["--strict-key-locking"], "{a}:2", "{a}:1"],
   [["--strict-key-locking", "--no-declared-keys-only"], "other", "count"],
   [["--strict-key-locking", "--declared-keys-only"], "{a}:2", "{a}:1"],
-])("%j limits scripts to their KEYS", async (args, key, declared) => {
+])("holdfast-gateway with %j rejects a script that accesses a key not listed in KEYS", async (args, key, declared) => {
   const response = await fetch(await urlOf(run(["--port", "0", ...args])), {
     method: "POST",
     headers: { authorization: "Bearer local-token" },
@@ -50,8 +50,8 @@ test.each([
   expect(await response.json()).toEqual({ error: expect.stringContaining(`Key was: ${key}`) });
 });
 
-describe("ends", () => {
-  test.each(["SIGINT", "SIGTERM"] as const)("with 0 on %s, streams open or not", async (signal) => {
+describe("holdfast-gateway exit codes", () => {
+  test.each(["SIGINT", "SIGTERM"] as const)("exits with code 0 on %s, even with an open stream", async (signal) => {
     const gateway = run(["--port", "0"]);
     const url = await urlOf(gateway);
     const stream = await fetch(`${url}/subscribe/c?_token=local-token`);
@@ -61,7 +61,7 @@ describe("ends", () => {
     await expect(ping(url, "local-token")).rejects.toThrow();
   });
 
-  test("with 1 and one line if the port is in use", async () => {
+  test("exits with code 1 and suggests --port if the port is in use", async () => {
     await using other = await startRedisServer();
     const { code, err } = await run(["--port", `${other.port}`]).ended;
     expect(code).toBe(1);
@@ -75,11 +75,11 @@ describe("ends", () => {
     [["--port", "70000"], /port: must be an integer from 0 to 65535/],
     [["--nope"], /--nope/],
     [["--redis", "http://x"], /redis:\/\/ or rediss:\/\//],
-  ])("with 1 for %j", async (args, message) => {
+  ])("exits with code 1 for the invalid arguments %j", async (args, message) => {
     expect(await run(args).ended).toMatchObject({ code: 1, err: expect.stringMatching(message) });
   });
 
-  test("with 0 on --help", async () => {
+  test("exits with code 0 after printing --help", async () => {
     const out = expect.stringContaining("--read-only-token");
     expect(await run(["--help"]).ended).toMatchObject({ code: 0, out });
   });

@@ -25,7 +25,7 @@ function write(folder: string, files: Iterable<readonly [string, string]>): void
   }
 }
 
-it("writes every file of apps/worker, except those that only this repository needs", () => {
+it("holdfast init generates every file in apps/worker except the repository-only files", () => {
   const listed = execFileSync("git", ["ls-files", "-co", "--exclude-standard"], { cwd: "apps/worker" });
   const ours = ["README.md", "tsconfig.json", "write-dev-vars.mjs"];
   const files = String(listed)
@@ -38,7 +38,7 @@ it("writes every file of apps/worker, except those that only this repository nee
     expect(planned.get(path), path).toBe(readFileSync(join("apps/worker", path), "utf8"));
 });
 
-it("has the same project in the deprecated template, which npm create cloudflare copies", () => {
+it("the deprecated template for npm create cloudflare matches the project that holdfast init generates", () => {
   const read = (path: string) => readFileSync(join("apps/worker/template", path), "utf8");
   const planned = planWorkerProject(folderWith([["package.json", INSTALLED]], "locks"));
   for (const path of ["src/index.ts", "dev.mjs", ".dev.vars.example"])
@@ -54,7 +54,7 @@ it("has the same project in the deprecated template, which npm create cloudflare
   });
 });
 
-it("takes from the Worker's package.json only what a user's project needs", () => {
+it("holdfast init copies only the scripts and dependencies that users need into package.json", () => {
   const { dependencies, devDependencies } = JSON.parse(readFileSync("apps/worker/package.json", "utf8"));
   const planned = planWorkerProject(folderWith([["package.json", INSTALLED]]));
   expect(JSON.parse(planned.get("package.json") ?? "")).toEqual({
@@ -65,7 +65,7 @@ it("takes from the Worker's package.json only what a user's project needs", () =
   });
 });
 
-it("gives each project its own key, and keeps it in a second run", () => {
+it("holdfast init generates a unique API key per project, and changes nothing on a second run", () => {
   const folders = [1, 2].map(() => folderWith([["package.json", INSTALLED]]));
   for (const folder of folders) write(folder, planWorkerProject(folder));
   const keys = folders.map(
@@ -75,12 +75,12 @@ it("gives each project its own key, and keeps it in a second run", () => {
   expect(folders.map((folder) => planWorkerProject(folder).size)).toEqual([0, 0]);
 });
 
-it("says what npm run dev lacks in a clone of the project", () => {
+it("npm run dev tells the user to copy .dev.vars.example if .dev.vars is missing", () => {
   const run = spawnSync(process.execPath, [resolve("apps/worker/dev.mjs")], { cwd: folderWith([]) });
   expect([run.status, String(run.stderr)]).toEqual([1, expect.stringContaining("Copy .dev.vars.example")]);
 });
 
-it("keeps the user's versions, scripts and ignored files, as Windows saves them", () => {
+it("holdfast init keeps existing versions, scripts, and .gitignore entries in files with a BOM or CRLF", () => {
   const manifest = { scripts: { test: "vitest" }, devDependencies: { holdfast: "1.0.0", hono: "^5" } };
   const planned = planWorkerProject(
     folderWith([
@@ -96,20 +96,20 @@ it("keeps the user's versions, scripts and ignored files, as Windows saves them"
 it.each([
   ["My Locks (2)", "my-locks-2"],
   ["ロック", "locks"],
-])("names the Worker in the folder %s %s", (folder, name) => {
+])("holdfast init in the folder %s names the Worker %s", (folder, name) => {
   const planned = planWorkerProject(folderWith([["package.json", INSTALLED]], folder));
   expect(planned.get("wrangler.jsonc")).toContain(`"name": "${name}"`);
 });
 
 it.each<[string, Record<string, string>, RegExp]>([
-  ["no package", {}, /Install the holdfast package in this directory first/],
-  ["a broken package.json", { "package.json": "{" }, /not valid JSON/],
+  ["no holdfast package installed", {}, /Install the holdfast package in this directory first/],
+  ["an invalid package.json", { "package.json": "{" }, /not valid JSON/],
   [
-    "another Worker",
+    "an existing Worker",
     { "package.json": INSTALLED, "src/index.ts": "", "wrangler.toml": "" },
     /src\/index\.ts, wrangler\.toml/,
   ],
-  ["a script dev", { "package.json": INSTALLED.replace("{", '{"scripts":{"dev":"next"},') }, /"dev" script/],
-])("refuses a folder with %s", (_, files, text) => {
+  ['an existing "dev" script', { "package.json": INSTALLED.replace("{", '{"scripts":{"dev":"next"},') }, /"dev" script/],
+])("holdfast init rejects a folder with %s", (_, files, text) => {
   expect(() => planWorkerProject(folderWith(Object.entries(files)))).toThrow(text);
 });

@@ -9,7 +9,7 @@ const ISO = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
 onRealEngine("holdfast ls, inspect, break, history", (fixture) => {
   const cli = commandLine(() => fixture.gateway);
 
-  it("ls prints an aligned table, without styles outside of a terminal", async () => {
+  it("ls prints a table with no escape sequences if stdout is not a terminal", async () => {
     const prefix = `${fixture.name()}:`;
     const { locks } = fixture.client();
     await locks.acquire(`${prefix}mutex`, { metadata: { host: "web-1", pid: 7 } });
@@ -33,7 +33,7 @@ onRealEngine("holdfast ls, inspect, break, history", (fixture) => {
     expect(out).not.toContain("\u001b");
   });
 
-  it("ls leaves out the keys of once that have finished, and calls another lock free after its release", async () => {
+  it("ls omits finished once() keys, and shows a released lock as free", async () => {
     const namespace = crypto.randomUUID();
     const options = { store: restStore({ url: fixture.gateway.url, token: TOKEN }), namespace };
     const once = createOnce(options);
@@ -48,7 +48,7 @@ onRealEngine("holdfast ls, inspect, break, history", (fixture) => {
     ]);
   });
 
-  it("--json always has the same structure", async () => {
+  it("inspect --json and ls --json use the same structure for held and unknown locks", async () => {
     const name = fixture.name();
     const { locks } = fixture.client();
     const lease = await locks.acquire(name, { metadata: { job: 1 } });
@@ -90,7 +90,7 @@ onRealEngine("holdfast ls, inspect, break, history", (fixture) => {
     expect(await json("ls", "--prefix", `${name}-nothing`)).toEqual({ locks: [] });
   });
 
-  it("inspect --watch repeats until it is stopped", async () => {
+  it("inspect --watch prints updates until it is interrupted", async () => {
     const name = fixture.name();
     const { locks } = fixture.client();
     const watching = cli.start(["inspect", name, "--watch", "100ms", "--json"]);
@@ -117,7 +117,7 @@ onRealEngine("holdfast ls, inspect, break, history", (fixture) => {
     await (await next).release();
   });
 
-  it("break needs a reason and a confirmation, and ends the lease with the given fencing token", async () => {
+  it("break requires a reason and confirmation, and with --fence releases only the matching lease", async () => {
     const name = fixture.name();
     const { locks } = fixture.client();
     const { fence } = await locks.acquire(name);
@@ -138,7 +138,7 @@ onRealEngine("holdfast ls, inspect, break, history", (fixture) => {
     expect((await cli.run(["break", name, "--reason", "gone", "-y"])).out).toBe(`"${name}" was not held.\n`);
   });
 
-  it("history: the runs of a job, and all jobs", async () => {
+  it("history lists a job's runs, or lists jobs if no job name is given", async () => {
     const job = fixture.name();
     for (const exit of ["1", "0", "0"])
       await cli.run(["run", "--job", job, "--occurrence", "a", "--", "sh", "-c", `exit ${exit}`]);
@@ -155,7 +155,7 @@ onRealEngine("holdfast ls, inspect, break, history", (fixture) => {
     expect(JSON.parse((await cli.run(["history", job, "--limit", "1", "--json"])).out).runs).toHaveLength(1);
   });
 
-  it("completes commands, options and their values", async () => {
+  it("shell completion suggests commands, options, and option values", async () => {
     const complete = async (...words: string[]) => (await cli.run(["complete", "--", ...words])).out;
     expect(await complete("ins")).toContain("inspect\t");
     expect(await complete("lock", "--k")).toContain("--kind\t");

@@ -32,14 +32,14 @@ async function start(rewrite = (url: string) => url) {
   return { client, urls, setScanAge };
 }
 
-test("a watched list takes one request for each page", async () => {
+test("watchLocks sends one request per page of locks", async () => {
   const { client, urls } = await start();
   const { locks, note } = await watchLocks(client, "order:");
   expect(locks).toMatchObject(names.map((name) => ({ name, held: true })));
   expect([urls.length, note]).toEqual([2, undefined]);
 });
 
-test("it uses the service's scan, and says how old that is", async () => {
+test("watchLocks uses the service's cached scan, and notes that newer locks may be missing", async () => {
   const { client, setScanAge } = await start();
   await setScanAge(3_600_000);
   expect(await watchLocks(client, "")).toEqual({
@@ -48,7 +48,7 @@ test("it uses the service's scan, and says how old that is", async () => {
   });
 });
 
-test("it works with a service that refuses its query", async () => {
+test("watchLocks still lists all locks if the service rejects the sorted query", async () => {
   const { client } = await start((url) => url.replace("sort=name", "unknown=true"));
   expect((await watchLocks(client, "")).locks.map(({ name }) => name)).toEqual(names);
 });

@@ -8,7 +8,7 @@ onRealEngine("holdfast lock", (fixture) => {
   const cli = commandLine(() => fixture.gateway);
   const look = (name: string) => fixture.client().locks.inspect(name);
 
-  it("runs two commands with the same name one after the other, the second with a greater fencing token", async () => {
+  it("runs two commands with the same lock name sequentially, with increasing fencing tokens", async () => {
     const name = fixture.name();
     const log = cli.file(`${name}.log`);
     const work = `echo start $HOLDFAST_FENCE >> ${log}; sleep 0.3; echo end >> ${log}`;
@@ -20,7 +20,7 @@ onRealEngine("holdfast lock", (fixture) => {
     expect((await look(name)).held).toBe(false);
   });
 
-  it("supports all kinds: readers overlap, and semaphores have their permits", async () => {
+  it("lets readers overlap but blocks a writer, and enforces --permits for a semaphore", async () => {
     const name = fixture.name();
     const readers = [1, 2].map(() => cli.start(["lock", name, "--kind", "read", "--", "cat"]));
     await vi.waitFor(async () => expect((await look(name)).used).toBe(2), PATIENCE);
@@ -38,18 +38,18 @@ onRealEngine("holdfast lock", (fixture) => {
   });
 
   it.each([
-    ["its own", ["sh", "-c", "exit 7"], 7],
-    ["0", ["true"], 0],
-    ["128 + n after signal n", ["sh", "-c", "kill -KILL $$"], 137],
-    ["127 if the command does not exist", ["no-such-command-here"], 127],
-    ["126 if it cannot be run", ["/"], 126],
+    ["the command's exit code", ["sh", "-c", "exit 7"], 7],
+    ["code 0 if the command succeeds", ["true"], 0],
+    ["code 128 + n if signal n kills the command", ["sh", "-c", "kill -KILL $$"], 137],
+    ["code 127 if the command does not exist", ["no-such-command-here"], 127],
+    ["code 126 if the command is not executable", ["/"], 126],
   ])("exits with %s, and releases the lock", async (_case, command, expected) => {
     const name = fixture.name();
     expect((await cli.run(["lock", name, "--", ...command])).code).toBe(expected);
     expect((await look(name)).held).toBe(false);
   });
 
-  it("renews the lock while the command runs, which inherits the standard streams", async () => {
+  it("renews the lock while the command runs, and passes stdin and stdout through", async () => {
     const name = fixture.name();
     const held = cli.start(["lock", name, "--ttl", "2s", "--", "cat"]);
     held.child.stdin?.write("hello\n");
@@ -75,13 +75,13 @@ onRealEngine("holdfast lock", (fixture) => {
     expect(await waiting.ended).toMatchObject({ code: 0, out: "mine\n", err: "" });
   });
 
-  describe("a lock that stays busy", () => {
+  describe("when someone else holds the lock", () => {
     it.each([
-      ["--no-wait", ["--no-wait"], 1],
-      ["-n -E 42", ["-n", "-E", "42"], 42],
-      ["--wait 0", ["--wait", "0"], 1],
-      ["--wait 500ms", ["-w", "500ms", "--conflict-exit-code", "0"], 0],
-    ])("%s", async (_case, options, expected) => {
+      ["code 1 with --no-wait", ["--no-wait"], 1],
+      ["code 42 with -n -E 42", ["-n", "-E", "42"], 42],
+      ["code 1 with --wait 0", ["--wait", "0"], 1],
+      ["code 0 with -w 500ms --conflict-exit-code 0", ["-w", "500ms", "--conflict-exit-code", "0"], 0],
+    ])("skips the command and exits with %s", async (_case, options, expected) => {
       const name = fixture.name();
       await fixture.client().locks.acquire(name);
       const { code, out, err } = await cli.run(["lock", name, ...options, "--", "echo", "ran"]);
@@ -106,7 +106,7 @@ onRealEngine("holdfast lock", (fixture) => {
     expect((await cli.run(["lock", name, "-w", "3s", "-E", "0", "--", "true"])).code).toBe(69);
   });
 
-  it("P10 with a connection from a file, the command gets name, kind and fencing token, but no secrets", async () => {
+  it("P10 passes the lock name, kind, and fencing token to the command, but no secrets from --connection", async () => {
     const name = fixture.name();
     const file = cli.file(`${name}.env`);
     const { url } = fixture.gateway;

@@ -5,13 +5,13 @@ import { commandLine } from "./cli.ts";
 
 const LOST = 75;
 
-onRealEngine("holdfast lock and a lost lock", (fixture) => {
+onRealEngine("holdfast lock when the lock is lost", (fixture) => {
   const cli = commandLine(() => fixture.gateway);
 
-  describe("a server that stops answering", () => {
+  describe("when the server stops responding to renewals", () => {
     it.each([
-      ["asked to end while the lock is still held", `trap 'date +told%s%3N; exit 0' TERM`, /told(\d+)/],
-      ["killed before the lease ends, if it continues", `trap '' TERM`, /(?:beat(\d+)\n)+$/],
+      ["sent SIGTERM before the lease expires", `trap 'date +told%s%3N; exit 0' TERM`, /told(\d+)/],
+      ["killed before the lease expires if it ignores SIGTERM", `trap '' TERM`, /(?:beat(\d+)\n)+$/],
     ])("P5 the command is %s", async (_what, trap, sign) => {
       const name = fixture.name();
       const work = `${trap}; echo ready; while :; do date +beat%s%3N; sleep 0.05; done`;
@@ -29,7 +29,7 @@ onRealEngine("holdfast lock and a lost lock", (fixture) => {
     });
   });
 
-  it("a command that continues gets one SIGTERM, like its child processes, and is then killed", async () => {
+  it("sends one SIGTERM to the command and each child process, then kills them if they keep running", async () => {
     const name = fixture.name();
     const stubborn = `trap 'echo told $0' TERM; echo ready; while :; do sleep 0.05; done`;
     const work = `sh -c "$1" child & setsid sh -c "$1" session & eval "$1"`;
@@ -42,18 +42,18 @@ onRealEngine("holdfast lock and a lost lock", (fixture) => {
     expect(out.match(/told .*/g)?.sort()).toEqual(["told child", "told parent", "told session"]);
   });
 
-  it("--max-hold asks the command to end", async () => {
+  it("stops the command and exits with code 75 after --max-hold", async () => {
     const command = ["--ttl", "2s", "--max-hold", "2s", "--", "sleep", "10"];
     expect((await cli.run(["lock", fixture.name(), ...command])).code).toBe(LOST);
   });
 
-  it("--max-hold shortens the default --ttl, but not one that was given", async () => {
+  it("lowers the default --ttl to fit --max-hold, but rejects an explicit --ttl that is longer", async () => {
     const run = (...flags: string[]) => cli.run(["lock", fixture.name(), ...flags, "--", "sleep", "10"]);
     expect((await run("--max-hold", "2s")).code).toBe(LOST);
     expect((await run("--max-hold", "2s", "--ttl", "30s")).err).toContain("--max-hold must be");
   });
 
-  it("a release without an answer does not change the exit code, and prints when the lock is free", async () => {
+  it("keeps the command's exit code if the release gets no response, and prints when the lock will expire", async () => {
     const name = fixture.name();
     const held = cli.start(["lock", name, "--ttl", "5s", "--", "sh", "-c", "echo ready; cat; exit 4"]);
     await held.says("ready");

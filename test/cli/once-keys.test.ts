@@ -25,9 +25,9 @@ const onDatabase = () => ({
 const throughService = (key = KEY) => ({ HOLDFAST_URL: service.url, HOLDFAST_API_KEY: key });
 
 describe.each([
-  ["on a database", onDatabase],
-  ["through the service", throughService],
-])("%s", (_, env) => {
+  ["directly on the database", onDatabase],
+  ["through the lock service", throughService],
+])("CLI commands for once() keys and idempotent requests, %s", (_, env) => {
   function run(args: readonly string[], input = "") {
     const { child, ended } = cli.start(args, { env: env() });
     child.stdin?.end(input);
@@ -36,7 +36,7 @@ describe.each([
   const json = async (args: readonly string[], input?: string) =>
     JSON.parse((await run([...args, "--json"], input)).out);
 
-  it("inspect shows when a key ran and until when it is kept, and its result only on request", async () => {
+  it("inspect shows when a key ran and when it expires, and shows the result only with --result", async () => {
     const key = service.name();
     await expect(once()(key, () => Promise.reject(new Error("declined")))).rejects.toThrow();
     expect((await json(["inspect", key])).once).toMatchObject([
@@ -55,7 +55,7 @@ describe.each([
     expect((await run(["inspect", key, "--result"])).out).toContain('"card 4242"');
   });
 
-  it("inspect does not call a remembered key free, and shows a body as text", async () => {
+  it("inspect does not show a key with a stored result as free, and prints a response body as text", async () => {
     const key = service.name();
     await once()(key, () => Response.json({ error: "no such order" }, { status: 404 }));
     const { out } = await run(["inspect", key, "--result"]);
@@ -63,7 +63,7 @@ describe.each([
     expect(out).toMatch(/^BODY +\{"error":"no such order"\}$/m);
   });
 
-  it("inspect says what the retry of a request gets whose handler has thrown", async () => {
+  it("inspect --request shows that a retry will get 409 if the handler threw", async () => {
     const key = service.name();
     const handler = idempotent((_request: Request) => Promise.reject(new Error("no card reader")), {
       store: store(),
@@ -75,7 +75,7 @@ describe.each([
     expect(out).toMatch(/"state": ?"remembered"/);
   });
 
-  it("break forgets a key only with --forget", async () => {
+  it("break deletes a key's stored result only with --forget", async () => {
     const key = service.name();
     await once()(key, () => 1);
     expect(await run(["break", `once:${key}`, "--reason", "stuck", "--yes"])).toMatchObject({
@@ -89,7 +89,7 @@ describe.each([
     expect(await once()(key, () => 3)).toMatchObject({ outcome: "ran", result: 3 });
   });
 
-  it("a key that is running is not forgotten", async () => {
+  it("break --forget exits with code 1 and keeps the key if its function is still running", async () => {
     const key = service.name();
     const { result } = await once()(key, async () => ({
       shown: (await json(["inspect", key])).once,
@@ -100,7 +100,7 @@ describe.each([
     expect(await once().peek(key)).toMatchObject({ state: "remembered" });
   });
 
-  it("a key of any form is found, and its texts cannot control the terminal", async () => {
+  it("inspect and break accept a key with special characters, and escape control characters in output", async () => {
     const key = `-${service.name()}/../{%41} ü\n\u001b[2J`.padEnd(400, "x");
     await once()(key, () => "\u009b2J\u202e");
     const { out } = await run(["inspect", `once:${key}`, "--result"]);
@@ -112,8 +112,8 @@ describe.each([
 
   it.each([
     ["its Authorization header", undefined, "Bearer s3cret"],
-    ["a number that its scope returns", () => 42, "42"],
-  ])("a request is found by %s, and runs again once it is forgotten", async (_by, scope, caller) => {
+    ["a numeric scope value", () => 42, "42"],
+  ])("inspect finds a request by %s, and break --forget-request lets it run again", async (_by, scope, caller) => {
     let runs = 0;
     const handler = idempotent((_request: Request) => Response.json(++runs), {
       store: store(),
@@ -135,7 +135,7 @@ describe.each([
   });
 });
 
-it("a request is found if wrappers are nested", async () => {
+it("break --forget-request finds a request handled by nested idempotent() wrappers", async () => {
   let runs = 0;
   const options = () => ({ store: store(), scope: () => "ann" });
   const handler = idempotent(
@@ -161,13 +161,13 @@ it.each([
   [[...FORGET, "key", "name"], "exactly one"],
   [[...FORGET, "x".repeat(401)], "1 to 400"],
   [["break", "--reason", "why", "--forget", "key"], "Pass --yes"],
-])("wrong arguments are refused without a connection (%#)", async (args, message) => {
+])("inspect and break exit with code 64 for invalid arguments before connecting (case %#)", async (args, message) => {
   const { child, ended } = cli.start(args);
   child.stdin?.end();
   expect(await ended).toMatchObject({ code: 64, err: expect.stringContaining(message) });
 });
 
-describe("the rights of an API key", () => {
+describe("API key permissions for once() keys", () => {
   async function call(path: string, body?: object, key = KEY) {
     const headers = { authorization: `Bearer ${key}`, "content-type": "application/json" };
     const init = body ? { method: "POST", headers, body: JSON.stringify(body) } : { headers };
@@ -180,7 +180,7 @@ describe("the rights of an API key", () => {
   const newKey = (scopes: string[], prefixes: string[]) =>
     call("/v1/keys", { label: "on call", scopes, prefixes });
 
-  it("forgetting needs locks:admin, and is in the audit with its reason", async () => {
+  it("break --forget requires locks:admin, and is recorded in the audit log with its reason", async () => {
     const key = service.name();
     await once()(key, () => 1);
     const app = await newKey(["locks:acquire", "locks:read"], [`once:${key}`]);
@@ -197,7 +197,7 @@ describe("the rights of an API key", () => {
     }, PATIENCE);
   });
 
-  it("a key that is only for locks sends no request about keys of once", async () => {
+  it("inspect and break cause no 403 responses if the API key cannot read once() keys", async () => {
     const statuses: unknown[] = [];
     await using watched = await startService({
       onEvent: (event) => "status" in event && statuses.push(event.status),

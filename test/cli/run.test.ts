@@ -12,7 +12,7 @@ const run = (job: string, occurrence = "1") => ["run", "--job", job, "--occurren
 onRealEngine("holdfast run", (fixture) => {
   const cli = commandLine(() => fixture.gateway);
 
-  it("runs an occurrence once that is started twice at once and again later", async () => {
+  it("runs an occurrence only once if it is started twice concurrently and again later", async () => {
     const job = fixture.name();
     const command = [...run(job, "2026-11-21T02:00:00Z"), "--at-most", "10m", "--verbose"];
     const work = ["--", "sh", "-c", "echo ran; cat"];
@@ -34,7 +34,7 @@ onRealEngine("holdfast run", (fixture) => {
   const ran = async (job: string) =>
     (await history(job)).map(({ state, attempt, error }) => ({ state, attempt, error }));
 
-  it("does not exit before a success is recorded that an outage holds up", async () => {
+  it("waits for a database outage to end so it can record a success before exiting", async () => {
     const job = fixture.name();
     const running = cli.start([...run(job), "--", "sh", "-c", "echo ready; cat"]);
     await running.says("ready");
@@ -46,7 +46,7 @@ onRealEngine("holdfast run", (fixture) => {
     expect(await ran(job)).toMatchObject([{ state: "succeeded" }]);
   });
 
-  it("passes the run's details to the command", async () => {
+  it("passes the job, occurrence, attempt, and fencing token to the command as environment variables", async () => {
     const job = fixture.name();
     const { out } = await cli.run([...run(job, "one"), "--", "env"]);
     const [{ fence } = { fence: 0 }] = await history(job);
@@ -60,7 +60,7 @@ onRealEngine("holdfast run", (fixture) => {
     ]);
   });
 
-  it("exits with the command's exit code after a failure, and retries with each start up to --attempts", async () => {
+  it("exits with a failed command's exit code, and retries on each invocation up to --attempts", async () => {
     const job = fixture.name();
     const start = () => cli.run([...run(job), "--attempts", "2", "--", "sh", "-c", "echo ran; exit 3"]);
     expect(await start()).toMatchObject({
@@ -85,7 +85,7 @@ onRealEngine("holdfast run", (fixture) => {
     ]);
   }, 60_000);
 
-  it("--backoff retries within the same call", async () => {
+  it("retries within the same invocation if --backoff is set", async () => {
     const work = ["--shell", "--", 'echo $HOLDFAST_ATTEMPT; [ "$HOLDFAST_ATTEMPT" = 2 ]'];
     const command = [...run(fixture.name()), "--backoff", "10ms", ...work];
     expect(await cli.run(command)).toMatchObject({ code: 0, out: "1\n2\n", err: "" });
@@ -121,7 +121,7 @@ onRealEngine("holdfast run", (fixture) => {
     expect(await ran(job)).toMatchObject([{ state: "failed", attempt: 1 }]);
   });
 
-  it("a command that a signal stops is not done, although it exits with 0", async () => {
+  it("exits with code 75 and allows a rerun if a signal stops the command, even if the command exits with 0", async () => {
     const job = fixture.name();
     const work = `trap "exit 0" TERM; echo ready; while :; do sleep 0.05; done`;
     const running = cli.start([...run(job), "--backoff", "10ms", "--", "sh", "-c", work]);
@@ -132,13 +132,13 @@ onRealEngine("holdfast run", (fixture) => {
     expect(await cli.run([...run(job), "--", "echo", "again"])).toMatchObject({ code: 0, out: "again\n" });
   });
 
-  it("--at-most stops it", async () => {
+  it("stops the command and exits with code 75 after --at-most", async () => {
     const { code, err } = await cli.run([...run(fixture.name()), "--at-most", "3s", "--", "sleep", "30"]);
     expect(code).toBe(75);
     expect(err).toContain("the run was stopped; the command exited with code 143");
   });
 
-  it("a start whose work is not done exits with 75, and prints nothing, so that cron sends no mail", async () => {
+  it("exits silently with code 75 if --at-least blocks the next occurrence", async () => {
     const job = fixture.name();
     const start = (occurrence: string) =>
       cli.run([...run(job, occurrence), "--at-least", "1h", "--", "true"]);
@@ -146,7 +146,7 @@ onRealEngine("holdfast run", (fixture) => {
     expect(await start("2")).toMatchObject({ code: NOT_DONE, out: "", err: "" });
   });
 
-  it("a start by hand after a success says why it does nothing, and --force runs it", async () => {
+  it("explains why it skips a manual rerun of a successful occurrence, and reruns it with --force", async () => {
     const job = fixture.name();
     const start = (...flags: string[]) => cli.run([...run(job), ...flags, "--", "echo", "ran"]);
     await start();
@@ -156,7 +156,7 @@ onRealEngine("holdfast run", (fixture) => {
     expect(await start("--force")).toMatchObject({ code: 0, out: "ran\n", err: "" });
   }, 60_000);
 
-  it("other starts follow their policies while it runs", async () => {
+  it("follows --when-running, --overlap, and the exit code options while the job is already running", async () => {
     const job = fixture.name();
     const start = (occurrence: string, ...rest: string[]) =>
       cli.start([...run(job, occurrence), "--verbose", ...rest]);

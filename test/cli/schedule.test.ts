@@ -9,7 +9,7 @@ function at(time: string): string {
   return `--import=data:text/javascript,const{now}=Date;Date.now=()=>now()+(${ahead})`;
 }
 
-onRealEngine("a line of a crontab", (fixture) => {
+onRealEngine("holdfast run with a cron schedule", (fixture) => {
   const cli = commandLine(() => fixture.gateway);
   const start = (
     job: string,
@@ -22,7 +22,7 @@ onRealEngine("a line of a crontab", (fixture) => {
       env: { ...env, NODE_OPTIONS: at(time) },
     });
 
-  it("runs daily by local time, before and after a clock change, and prints the time zone", async () => {
+  it("runs daily in local time across a daylight saving change, and prints the time zone", async () => {
     const job = fixture.name();
     const london = { TZ: "Europe/London" };
     const days = ["2026-03-28T06:00:02Z", "2026-03-29T05:00:02Z"];
@@ -34,12 +34,12 @@ onRealEngine("a line of a crontab", (fixture) => {
     expect((await cli.run(["history", "--prefix", job])).out).toContain("0 6 * * * Europe/London");
   }, 60_000);
 
-  it("is refused if the machine's time zone is an ambiguous abbreviation", async () => {
+  it("exits with code 64 if the machine's time zone is an ambiguous abbreviation", async () => {
     const { code, err } = await start(fixture.name(), "0 6 * * *", "2026-03-28T06:00:02Z", { TZ: "BST" });
     expect([code, err]).toEqual([64, expect.stringContaining("use Europe/London")]);
   });
 
-  it("on Debian, whose cron ignores CRON_TZ, runs every day and says that the time zones differ", async () => {
+  it("runs daily and warns about the time zone if cron ignores CRON_TZ, as on Debian", async () => {
     const job = fixture.name();
     const tokyo = { CRON_TZ: "Asia/Tokyo", TZ: "UTC" };
     for (const time of ["2026-11-23T02:00:01Z", "2026-11-24T02:00:01Z"]) {
@@ -55,14 +55,14 @@ onRealEngine("a line of a crontab", (fixture) => {
     expect(err).toMatch(/skipped: it succeeded at .*\n.*it started 21h/);
   }, 60_000);
 
-  it("prints nothing on the second of two machines, so that cron sends no mail", async () => {
+  it("prints nothing when it skips a duplicate run, so cron sends no email", async () => {
     const job = fixture.name();
     const fire = () => start(job, "0 2 * * *", "2026-11-23T02:00:01Z", { TZ: "UTC" });
     expect(await fire()).toMatchObject({ code: 0, out: "ran\n", err: "" });
     expect(await fire()).toMatchObject({ code: 0, out: "", err: "" });
   }, 60_000);
 
-  it("on GitHub Actions may be an hour late before the job counts as missed", async () => {
+  it("allows a run on GitHub Actions to be an hour late before it counts as missed", async () => {
     const job = fixture.name();
     await start(job, "0 2 * * *", "2026-11-23T02:00:01Z", { TZ: "UTC", GITHUB_ACTIONS: "true" });
     const stored = await fixture.gateway.command("HGET", `holdfast:{cron:${job}}:job`, "missed_after");
@@ -73,7 +73,7 @@ onRealEngine("a line of a crontab", (fixture) => {
     ["--fired-by", {}],
     ["--schedule", { GITHUB_ACTIONS: "true" }],
   ])(
-    "with %s and %j, two cron lines that fire together both run, and an empty one is by hand",
+    "with %s and env %j, runs both of two schedules that fire together, and treats an empty schedule as manual",
     async (flag, env) => {
       const job = fixture.name();
       const fire = async (line: string) => {
@@ -89,7 +89,7 @@ onRealEngine("a line of a crontab", (fixture) => {
     },
   );
 
-  it("on GitHub Actions runs two starts by hand within a minute, and says why it skips a repeated one", async () => {
+  it("runs two manual GitHub Actions triggers in the same minute, but skips a repeated run ID", async () => {
     const job = fixture.name();
     const dispatch = (id: string) =>
       start(job, "", "2026-11-23T02:10:00Z", { GITHUB_ACTIONS: "true", GITHUB_RUN_ID: id });
@@ -102,7 +102,7 @@ onRealEngine("a line of a crontab", (fixture) => {
     });
   }, 60_000);
 
-  it("on GitHub Actions may start over an hour late, and is then repeated without an error", async () => {
+  it("accepts a scheduled GitHub Actions run that is over an hour late, and skips its duplicate without an error", async () => {
     const job = fixture.name();
     const fire = (time: string, event: string) =>
       start(job, "0 */2 * * *", time, { TZ: "UTC", GITHUB_ACTIONS: "true", GITHUB_EVENT_NAME: event });
@@ -117,7 +117,7 @@ onRealEngine("a line of a crontab", (fixture) => {
     expect(await fire("2026-11-23T03:40:00Z", "workflow_dispatch")).toMatchObject({ code: 65, out: "" });
   }, 60_000);
 
-  it("on GitHub Actions says why a step fails while another run is in its way", async () => {
+  it("exits with code 75 and prints the reason on GitHub Actions if another occurrence is running", async () => {
     const job = fixture.name();
     const env = { TZ: "UTC", GITHUB_ACTIONS: "true" };
     await cronClient(fixture).cron.run({ job, occurrence: "another" }, async () => {
@@ -131,21 +131,21 @@ onRealEngine("a line of a crontab", (fixture) => {
   it.each([
     [["--time-zone", "UTC"], { code: 65, out: "" }],
     [[], { code: 0, out: "ran\n" }],
-  ])("with %j, a start an hour before the next time ends as %j, and says why", async (flags, ended) => {
+  ])("with flags %j, a run that starts an hour early ends with %j and an off-schedule warning", async (flags, ended) => {
     const job = fixture.name();
     await start(job, "0 2 * * *", "2026-11-23T02:00:01Z", { TZ: "UTC" }, ...flags);
     const early = await start(job, "0 2 * * *", "2026-11-24T01:00:01Z", { TZ: "UTC" }, ...flags);
     expect(early).toMatchObject({ ...ended, err: expect.stringContaining("this run is off schedule") });
   });
 
-  it("that was deleted can be removed from the list of jobs", async () => {
+  it("remove-job removes a scheduled job from the job list", async () => {
     const job = fixture.name();
     await start(job, "0 2 * * *", "2026-11-23T02:00:01Z", { TZ: "UTC" });
     expect(await cli.run(["remove-job", job])).toMatchObject({ code: 0, out: `Removed: "${job}".\n` });
     expect((await cli.run(["history", "--prefix", job])).out).toBe("No jobs.\n");
   }, 60_000);
 
-  it("is read in the dialect of its scheduler", async () => {
+  it("parses the schedule using the cron syntax selected by --dialect", async () => {
     const job = fixture.name();
     // Cloudflare numbers Sunday as 1, so 2 is Monday.
     const monday = () =>

@@ -50,7 +50,7 @@ const call = (url: string, key: string, body?: object) =>
 
 clearBeforeSecondTry(() => gateway);
 
-it("uses the database of UPSTASH_REDIS_URL if it has a key, and otherwise still starts in memory", async () => {
+it("holdfast serve uses UPSTASH_REDIS_URL if HOLDFAST_API_KEY is set, and in-memory storage otherwise", async () => {
   const env = { UPSTASH_REDIS_URL: gateway.url, UPSTASH_REDIS_TOKEN: TOKEN };
   const [withKey, withoutKey] = [serve({ ...env, HOLDFAST_API_KEY: KEY }), serve(env)];
   await call(`${await ready(withKey)}/v1/locks/short-names/acquire`, KEY, {});
@@ -63,7 +63,7 @@ it("uses the database of UPSTASH_REDIS_URL if it has a key, and otherwise still 
   }
 });
 
-it("without a database, it uses one in memory, creates a key, starts within two seconds, and leaves no process behind", async () => {
+it("holdfast serve with no database generates an API key, starts in under 2 s of CPU time, and exits cleanly", async () => {
   const service = serve();
   const url = await ready(service);
   const engines = childrenOf(service.pid);
@@ -91,7 +91,7 @@ it("without a database, it uses one in memory, creates a key, starts within two 
   }, PATIENCE);
 });
 
-it("with a REST URL, it shares its locks with other clients of the database", async () => {
+it("holdfast serve with a REST URL shares its locks with other clients of the database", async () => {
   const service = serve(overRest(), ["--namespace", "serve-test"]);
   const url = await ready(service);
   const { lease } = await (await call(`${url}/v1/locks/shared/acquire`, KEY, {})).json();
@@ -103,7 +103,7 @@ it("with a REST URL, it shares its locks with other clients of the database", as
   expect(service.err()).not.toContain(KEY);
 });
 
-it("with redis://, it connects directly to the server, and the documented rights are sufficient", async () => {
+it("holdfast serve works with a redis:// URL and the documented ACL permissions", async () => {
   const page = readFileSync(new URL("../../docs/guides/service/README.md", import.meta.url), "utf8");
   const rules = /^ACL SETUSER service on >TOKEN (.+)$/m.exec(page)?.[1]?.split(" ") ?? [];
   const more = /`(\+\w[^`]*)`/.exec(page)?.[1]?.split(" ") ?? [];
@@ -126,7 +126,7 @@ it("with redis://, it connects directly to the server, and the documented rights
   await events.body?.cancel();
 });
 
-it("warns at the start if the database does not answer, and runs nevertheless", async () => {
+it("holdfast serve logs a warning but still starts if the database does not respond", async () => {
   const broken = `http://127.0.0.1:${await freePort()}`;
   const service = serve({ ...overRest(), UPSTASH_REDIS_REST_URL: broken });
   const url = await ready(service);
@@ -138,7 +138,7 @@ it("warns at the start if the database does not answer, and runs nevertheless", 
   expect((await fetch(`${url}/healthz`)).status).toBe(503);
 });
 
-it("fits into a small container", async () => {
+it("holdfast serve uses less than 160 MB of memory under load", async () => {
   // Containers run the built CLI. The other tests' bundle is unminified and uses 40 MB more.
   const program = fileURLToPath(new URL("../../dist/cli.js", import.meta.url));
   const service = cli.start(["serve", "--port", "0"], {
@@ -153,12 +153,12 @@ it("fits into a small container", async () => {
   expect(Number(kilobytes)).toBeLessThan(160_000);
 });
 
-describe("a body of 10 MB over a slow connection gets a response instead of a reset connection", () => {
+describe("holdfast serve receiving a slow 10 MB upload", () => {
   it.each<[string, string, Record<string, string>, number]>([
-    ["with its length", KEY, { "content-length": "10000000" }, 413],
-    ["in chunks", KEY, {}, 413],
-    ["without a valid key", "unknown", { "content-length": "10000000" }, 401],
-  ])("%s", async (_, key, headers, status) => {
+    ["413 if Content-Length is set", KEY, { "content-length": "10000000" }, 413],
+    ["413 if the body is chunked", KEY, {}, 413],
+    ["401 if the API key is invalid", "unknown", { "content-length": "10000000" }, 401],
+  ])("keeps the connection open and responds with %s", async (_, key, headers, status) => {
     const url = await ready(serve(overRest()));
     const sending = request(`${url}/v1/locks/a/acquire`, {
       method: "POST",
@@ -181,22 +181,22 @@ describe("a body of 10 MB over a slow connection gets a response instead of a re
   });
 });
 
-describe("reports invalid settings at the start", () => {
+describe("holdfast serve with invalid settings", () => {
   const unused = async () => ({ HOLDFAST_REDIS_URL: `redis://127.0.0.1:${await freePort()}` });
   it.each<[string, () => Record<string, string> | Promise<Record<string, string>>, number, string]>([
     [
-      "no key for a persistent database",
+      "a persistent database is set without HOLDFAST_API_KEY",
       () => ({ ...overRest(), HOLDFAST_API_KEY: "" }),
       78,
       "HOLDFAST_API_KEY",
     ],
-    ["half a database", () => ({ UPSTASH_REDIS_REST_URL: gateway.url }), 78, "UPSTASH_REDIS_REST_TOKEN"],
-    ["a setting", () => ({ HOLDFAST_HISTORY: "never" }), 78, "HOLDFAST_HISTORY must be on or off"],
-    ["the variable PORT", () => ({ PORT: "eighty" }), 78, "PORT"],
-    ["an unavailable Redis server", unused, 69, "database"],
-    ["a port that is in use", () => ({ ...overRest(), PORT: `${gateway.port}` }), 69, "is in use"],
-    ["another protocol", () => ({ HOLDFAST_REDIS_URL: gateway.url }), 78, "redis://"],
-  ])("%s", async (_, env, code, text) => {
+    ["the database URL is set without a token", () => ({ UPSTASH_REDIS_REST_URL: gateway.url }), 78, "UPSTASH_REDIS_REST_TOKEN"],
+    ["HOLDFAST_HISTORY has an invalid value", () => ({ HOLDFAST_HISTORY: "never" }), 78, "HOLDFAST_HISTORY must be on or off"],
+    ["PORT is not a number", () => ({ PORT: "eighty" }), 78, "PORT"],
+    ["the Redis server is unreachable", unused, 69, "database"],
+    ["the port is in use", () => ({ ...overRest(), PORT: `${gateway.port}` }), 69, "is in use"],
+    ["HOLDFAST_REDIS_URL is not a redis:// URL", () => ({ HOLDFAST_REDIS_URL: gateway.url }), 78, "redis://"],
+  ])("exits with an error message and no stack trace if %s", async (_, env, code, text) => {
     const ended = await cli.run(["serve"], { env: await env() });
     expect(ended.err).toContain(text);
     expect(ended).toMatchObject({ code, out: "" });

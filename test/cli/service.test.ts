@@ -13,7 +13,7 @@ afterAll(() => service[Symbol.asyncDispose]());
 const cli = commandLine();
 const env = () => ({ HOLDFAST_URL: service.url, HOLDFAST_API_KEY: KEY });
 
-it("lock waits for its turn, and releases", async () => {
+it("holdfast lock waits for a held lock and releases it on exit, through the lock service", async () => {
   const name = service.name();
   const held = cli.start(["lock", name, "--", "sh", "-c", "echo ready; cat"], { env: env() });
   await held.says("ready");
@@ -27,7 +27,7 @@ it("lock waits for its turn, and releases", async () => {
   expect(await service.beside.inspect(name)).toMatchObject({ held: false, waiting: 0 });
 });
 
-it("break records its reason in the service's history, and the command is asked to end", async () => {
+it("holdfast break records its reason in the service's history, and stops the holder's command", async () => {
   const name = service.name();
   const held = cli.start(["lock", name, "--ttl", "4s", "--", "sh", "-c", "echo ready; exec sleep 30"], {
     env: env(),
@@ -48,7 +48,7 @@ it("break records its reason in the service's history, and the command is asked 
   }, PATIENCE);
 });
 
-it("runs an occurrence once, and lists its runs", async () => {
+it("holdfast run runs an occurrence once through the lock service, and history lists its runs", async () => {
   const job = service.name();
   const run = ["run", "--job", job, "--occurrence", "2026-11-21T02:00:00Z", "--", "echo", "once"];
   expect(await cli.run(run, { env: env() })).toMatchObject({ code: 0, out: "once\n" });

@@ -36,11 +36,11 @@ async function stop({ pid, ended }: CliProcess): Promise<{ code: number | null; 
   return { code, out };
 }
 
-onRealEngine("holdfast lock and signals", (fixture) => {
+onRealEngine("holdfast lock signal handling", (fixture) => {
   const cli = commandLine(() => fixture.gateway);
   const look = (name: string) => fixture.client().locks.inspect(name);
 
-  it("are forwarded to the command, whose exit code counts", async () => {
+  it("forwards signals to the command, exits with the command's exit code, and releases the lock", async () => {
     const signals = ["INT", "TERM", "HUP", "QUIT", "USR1", "USR2"];
     const ends = signals.map(async (signal) => {
       const name = fixture.name();
@@ -55,7 +55,7 @@ onRealEngine("holdfast lock and signals", (fixture) => {
     );
   });
 
-  it("without a terminal, a second SIGINT kills a command that continues", async () => {
+  it("kills a command that is still running on the second SIGINT if there is no terminal", async () => {
     const name = fixture.name();
     const held = cli.start(["lock", name, "--", "sh", "-c", STUBBORN]);
     await held.says("pid");
@@ -66,7 +66,7 @@ onRealEngine("holdfast lock and signals", (fixture) => {
     expect((await look(name)).held).toBe(false);
   });
 
-  it("end a wait, which leaves nothing in the queue", async () => {
+  it("leaves the queue and exits on SIGTERM while waiting for the lock", async () => {
     const name = fixture.name();
     // The lease outlasts the test, so only the signal can end the wait.
     await fixture.client().locks.acquire(name, { ttlMs: 3_600_000 });
@@ -77,7 +77,7 @@ onRealEngine("holdfast lock and signals", (fixture) => {
     expect((await look(name)).waiting).toBe(0);
   });
 
-  it("end the wait for a server that accepts connections, but does not answer", async () => {
+  it("exits on SIGTERM while waiting for a server that accepts connections but never responds", async () => {
     const silent = createServer();
     await new Promise<void>((resolve) => silent.listen(0, "127.0.0.1", resolve));
     const { port } = silent.address() as AddressInfo;
@@ -107,7 +107,7 @@ onRealEngine("holdfast lock and signals", (fixture) => {
       await (await fixture.client().locks.acquire(name)).release();
     });
 
-    it.skipIf(process.platform !== "linux")("also at the moment when the command starts", async () => {
+    it.skipIf(process.platform !== "linux")("the command gets SIGTERM even if holdfast is killed just as the command starts", async () => {
       const work = `trap "echo told; exit" TERM; kill -KILL $PPID; while :; do sleep 0.05; done`;
       const starts = Array.from({ length: 5 }, () =>
         cli.start(["lock", fixture.name(), "--", "sh", "-c", work]),
@@ -116,13 +116,13 @@ onRealEngine("holdfast lock and signals", (fixture) => {
     });
   });
 
-  describe.skipIf(process.platform !== "linux")("as process 1, a stop releases the lock", () => {
+  describe.skipIf(process.platform !== "linux")("when running as PID 1 in a container", () => {
     it.each<string[]>([
-      ["a shell with a command", "sleep 60 & echo ready; wait; echo next"],
+      ["a shell waiting for a child process", "sleep 60 & echo ready; wait; echo next"],
       ["a process that ignores SIGTERM", `(trap "" TERM; sleep 60) & echo ready; sleep 60`],
       ["a stopped process", "echo ready; kill -STOP $$; echo next"],
-      ["a process that nobody reaps", "sleep 60 & echo ready; wait", "--ttl", "1h", "--grace", "30m"],
-    ])("%s", async (_what, work = "", ...options) => {
+      ["an orphaned process that is never reaped", "sleep 60 & echo ready; wait", "--ttl", "1h", "--grace", "30m"],
+    ])("exits and releases the lock on SIGTERM if the command includes %s", async (_what, work = "", ...options) => {
       const name = fixture.name();
       const held = cli.start(["lock", name, ...options, "--", "sh", "-c", work], { through: asProcessOne });
       await held.says("ready");

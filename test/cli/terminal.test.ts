@@ -26,7 +26,7 @@ function works(pid: number): boolean {
   }
 }
 
-onRealEngine("holdfast lock at a terminal", (fixture) => {
+onRealEngine("the holdfast CLI in a terminal", (fixture) => {
   const cli = commandLine(() => fixture.gateway);
   beforeEach(({ skip }) => skip(process.platform !== "linux", "needs script(1) and /proc of Linux"));
 
@@ -38,7 +38,7 @@ onRealEngine("holdfast lock at a terminal", (fixture) => {
       process.stdin.on("data", (keys) => String(keys).includes("q") && process.exit(7));
       console.log("ready");`;
 
-    it("a command that continues gets each signal once", async () => {
+    it("a command that handles SIGINT receives exactly one per Ctrl-C", async () => {
       const held = cli.start(["lock", fixture.name(), "--", process.execPath, "-e", counts], {
         through: atTerminal("exec holdfast"),
       });
@@ -56,7 +56,7 @@ onRealEngine("holdfast lock at a terminal", (fixture) => {
       ["while the command runs", "free", (name: string) => ["lock", name]],
       ["while a job runs", "free", (name: string) => ["run", "--job", name, "--occurrence", "1"]],
       ["while waiting for the lock", "held", (name: string) => ["lock", name]],
-    ])("it ends a loop of the shell, %s", async (_when, state, command) => {
+    ])("Ctrl-C stops the enclosing shell loop %s", async (_when, state, command) => {
       const name = fixture.name();
       const { locks } = fixture.client();
       if (state === "held") await locks.acquire(name);
@@ -79,7 +79,7 @@ onRealEngine("holdfast lock at a terminal", (fixture) => {
       "SIGTERM without a terminal",
       (words: readonly string[]) => ["sh", "-c", `echo ours $$; exec "$@"`, "sh", ...words],
     ],
-  ])("%s: the lock is held until what a shell has started has ended, too", async (how, through) => {
+  ])("after %s, the lock is held until the command's child processes have also exited", async (how, through) => {
     const name = fixture.name();
     // The outer shell exits immediately on the signal; the inner one takes longer.
     const inner = `trap "sleep 0.6; echo tidied; exit" INT TERM; echo ready; while :; do sleep 0.05; done`;
@@ -93,7 +93,7 @@ onRealEngine("holdfast lock at a terminal", (fixture) => {
     expect((await held.ended).out).not.toContain("next");
   });
 
-  it("`break` ends the lease that it has shown, and not that of the next holder", async () => {
+  it("`break` releases only the lease shown in its prompt, not a later holder's lease", async () => {
     const name = fixture.name();
     const { locks } = fixture.client();
     const shown = await locks.acquire(name);
@@ -113,7 +113,7 @@ onRealEngine("holdfast lock at a terminal", (fixture) => {
     expect((await locks.inspect(name)).held).toBe(false);
   });
 
-  it("`break --forget-request` hides the caller, and forgets the result that it has shown, not a later one", async () => {
+  it("`break --forget-request` hides the typed credential, and deletes only the result shown in its prompt", async () => {
     const once = createOnce({ store: restStore({ url: fixture.gateway.url, token: TOKEN }) });
     const requestKey = fixture.name();
     const key = await onceKeyOfRequest("Bearer s3cret", requestKey);
@@ -148,7 +148,7 @@ onRealEngine("holdfast lock at a terminal", (fixture) => {
   it.each([
     ["Ctrl-C", CTRL_C, 130],
     ["Ctrl-D", "\u0004", 1],
-  ])("%s at the question of `break` breaks nothing", async (_key, pressed, exitCode) => {
+  ])("%s at the `break` confirmation prompt leaves the lock held", async (_key, pressed, exitCode) => {
     const lease = await fixture.client().locks.acquire(fixture.name());
     const asking = cli.start(["break", lease.name, "--reason", "it hangs"], {
       through: atTerminal("holdfast"),
@@ -160,7 +160,7 @@ onRealEngine("holdfast lock at a terminal", (fixture) => {
     expect(await lease.release()).toBe("released");
   });
 
-  describe("all processes of the command end", () => {
+  describe("holdfast lock kills the command's whole process tree", () => {
     /** A shell with a child, with an orphan, and with a process in its own session. All ignore SIGTERM. */
     const stubborn = (what: string) => `trap "" TERM; echo ${what} $$; while :; do sleep 0.05; done`;
     const tree = [
@@ -183,7 +183,7 @@ onRealEngine("holdfast lock at a terminal", (fixture) => {
       return { held, pids, ours: await pidOf("ours") };
     };
 
-    it("if the lock is lost", async () => {
+    it("all processes exit if the lock is lost", async () => {
       const name = fixture.name();
       const { held, pids } = await start(name);
       expect(pids.map(works)).toEqual([true, true, true]);
@@ -193,7 +193,7 @@ onRealEngine("holdfast lock at a terminal", (fixture) => {
       expect(held.out()).not.toContain("next step");
     });
 
-    it("if holdfast itself is killed, before the lock is free", async () => {
+    it("all processes exit before the lock becomes free if holdfast itself is killed", async () => {
       const name = fixture.name();
       const { pids, ours } = await start(name);
       process.kill(ours, "SIGKILL");

@@ -6,8 +6,8 @@ const ONCE = "sdk/once/call.ts";
 it.each([
   ["its own folder", 'import { peek } from "./records.ts";'],
   ["a lower layer", 'import { keyCommands } from "./commands/key-commands.ts";'],
-  ["a module that it uses", 'import { invalid } from "../core/errors.ts";'],
-  ["a library", 'import { Hono } from "hono";'],
+  ["a module that is a declared dependency", 'import { invalid } from "../core/errors.ts";'],
+  ["a third-party library", 'import { Hono } from "hono";'],
 ])("a file may import from %s", (_, code) => {
   expect(findViolations(ONCE, code)).toEqual([]);
 });
@@ -20,27 +20,27 @@ it.each([
   'export type { Cron } from "../cron/cron.ts";',
   'await import("../cron/cron.ts");',
   'type Cron = import("../cron/cron.ts").Cron;',
-])("a module that it does not use is refused: %s", (code) => {
+])("importing a module that is not a declared dependency is a violation: %s", (code) => {
   expect(findViolations(ONCE, code)).toEqual([
     `sdk/once/call.ts imports "../cron/cron.ts": sdk/once can't use sdk/cron.`,
   ]);
 });
 
 it.each([
-  ["a place on the same layer", "sdk/core/quorum/vote.ts", "../lease/lease.ts"],
-  ["a file of its folder that stands higher", "sdk/core/errors.ts", "./create-locks.ts"],
-  ["an earlier module that it does not use", ONCE, "../compat/redlock/index.ts"],
-  ["another package by a path", "sdk/client/client.ts", "../../service/protocol/index.ts"],
-  ["a module of which it uses other files only", "sdk/cron/job/handle-delivery.ts", "../../once/call.ts"],
-  ["the package by its name", ONCE, "holdfast/cron"],
-  ["a file by the name that a compiler would give it", ONCE, "../cron/index.js"],
-  ["a helper of tests", "sdk/core/errors.ts", "./test-clock.ts"],
-  ["a file outside of the packages", ONCE, "../../../test/support/fixture.ts"],
+  ["a sibling folder in the same layer", "sdk/core/quorum/vote.ts", "../lease/lease.ts"],
+  ["a higher-layer file in its own folder", "sdk/core/errors.ts", "./create-locks.ts"],
+  ["a lower-layer module that is not a declared dependency", ONCE, "../compat/redlock/index.ts"],
+  ["another package by relative path", "sdk/client/client.ts", "../../service/protocol/index.ts"],
+  ["a module's files other than those it is allowed to use", "sdk/cron/job/handle-delivery.ts", "../../once/call.ts"],
+  ["its own package by package name", ONCE, "holdfast/cron"],
+  ["a disallowed module by using a .js extension", ONCE, "../cron/index.js"],
+  ["a test helper", "sdk/core/errors.ts", "./test-clock.ts"],
+  ["a file outside packages/", ONCE, "../../../test/support/fixture.ts"],
 ])("a file may not import from %s", (_, file, source) => {
   expect(findViolations(file, `import { one } from "${source}";`)).toHaveLength(1);
 });
 
-it("a new folder needs a layer", () => {
+it("a folder that is not assigned to a layer is a violation", () => {
   expect(findViolations("sdk/new/index.ts", "")).toEqual([
     "sdk/new/index.ts: assign the folder sdk/new to a layer.",
   ]);

@@ -12,7 +12,7 @@ function behindNginx(path: string): string {
   return query === undefined ? decoded : `${decoded}?${query}`;
 }
 
-test("below a path of a reverse proxy that decodes names, as nginx does", async () => {
+test("lock names with special characters work behind a reverse proxy that decodes paths, such as nginx", async () => {
   const events: ServiceEvent[] = [];
   const options = { ...service.options(), onEvent: (event: ServiceEvent) => events.push(event) };
   const app = new Hono().route("/", lockService(options));
@@ -36,7 +36,7 @@ test("below a path of a reverse proxy that decodes names, as nginx does", async 
     expect(await call("GET", `/v1/jobs/${job}`)).toMatchObject({ runs: [] });
 });
 
-test("a key without the right to a decoded name is refused", async () => {
+test("an API key's prefixes also apply to names with unencoded slashes and names passed in ?name=", async () => {
   const rights = { label: "team", prefixes: ["team/"], scopes: ["locks:read"] };
   const { key } = (await service.call("POST", "/v1/keys", rights)).json;
   const headers = { authorization: `Bearer ${key}` };
@@ -56,26 +56,26 @@ const RUN = { fence: 1, round: 1, lockAtMostForMs: 60_000, keepForMs: 60_000, ho
 const END = { state: "succeeded", result: null, remembered: true, error: null };
 
 test.each<[string, string, unknown, string[]]>([
-  ["that is unknown", `${newLock().path}/acquire`, { inQueue: { chanel: "x" } }, ["inQueue.chanel"]],
-  ["in a list", "/v1/leases/extend", { leases: [{ name: "a", fense: 1 }] }, ["leases.0.fense"]],
+  ["an unknown nested field", `${newLock().path}/acquire`, { inQueue: { chanel: "x" } }, ["inQueue.chanel"]],
+  ["an unknown field in an array item", "/v1/leases/extend", { leases: [{ name: "a", fense: 1 }] }, ["leases.0.fense"]],
   [
-    "of one form among several",
+    "a misspelled field in a union type",
     "/v1/tasks/finish",
     { ...RUN, ...END, task: { job: "a", occurence: "b" } },
     ["task.occurence", "task.occurrence"],
   ],
-  ["with a special name", "/v1/keys", '{"label":"x","scopes":["locks:read"],"__proto__":{}}', ["__proto__"]],
-  ["with none of the possible forms", "/v1/tasks/finish", { ...RUN, ...END, task: 7 }, ["task"]],
-  ["that is very long", `${newLock().path}/acquire`, { ["x".repeat(10_000)]: 1 }, [`${"x".repeat(64)}…`]],
+  ["a field named __proto__", "/v1/keys", '{"label":"x","scopes":["locks:read"],"__proto__":{}}', ["__proto__"]],
+  ["a value that matches no member of a union type", "/v1/tasks/finish", { ...RUN, ...END, task: 7 }, ["task"]],
+  ["a very long field name", `${newLock().path}/acquire`, { ["x".repeat(10_000)]: 1 }, [`${"x".repeat(64)}…`]],
   [
-    "with deep JSON",
+    "JSON that is nested too deeply",
     `${newLock().path}/acquire`,
     `{"metadata":${"[".repeat(8000)}${"]".repeat(8000)}}`,
     ["metadata"],
   ],
-  ["of a body that is no object", `${newLock().path}/acquire`, [1], ["body"]],
+  ["a body that is not an object", `${newLock().path}/acquire`, [1], ["body"]],
 ])(
-  "a field %s is named by its path, without a value or a request to the store",
+  "the 422 response for %s gives the field's path and does not depend on the store",
   async (_, path, body, fields) => {
     service.gateway.faults.inject({ action: "status", status: 500, times: 9 });
     const errors = await errorsOf(path, body);
@@ -88,11 +88,11 @@ test.each([
   ["/v1/history?since=yesterday", "since", /^must be milliseconds since the epoch, or ISO 8601 .*\.$/],
   ["/v1/audit?since=2026-11-21T02:00", "since", /with a time zone, such as 2026-11-21T02:00:00Z\.$/],
   ["/v1/locks?limit=many", "limit", /^must be a number\.$/],
-])("%s has a helpful text", async (path, field, detail) => {
+])("the 422 response for %s explains the expected format", async (path, field, detail) => {
   expect(await errorsOf(path)).toEqual([{ field, detail: expect.stringMatching(detail) }]);
 });
 
-test("times are accepted in ISO 8601, too", async () => {
+test("the since parameter accepts ISO 8601 as well as epoch milliseconds", async () => {
   const { name, path } = newLock();
   await service.call("POST", `${path}/acquire`, { waitMs: 0 });
   const since = async (moment: string) =>
@@ -104,7 +104,7 @@ test("times are accepted in ISO 8601, too", async () => {
   expect(await since(`${Date.now() + 60_000}`)).toHaveLength(0);
 });
 
-test("the content type must be JSON", async () => {
+test("a request body with a non-JSON content type is rejected with 415", async () => {
   const status = async (type: string) =>
     (await service.post(`${newLock().path}/acquire`, "{}", { "content-type": type })).status;
   for (const type of ["application/json; charset=utf-8", "APPLICATION/JSON", "application/vnd.api+json"])
@@ -117,7 +117,7 @@ test("the content type must be JSON", async () => {
     expect([type, await status(type)]).toEqual([type, 415]);
 });
 
-test("names look like any part of a path, and have 1 to 512 UTF-16 code units", async () => {
+test("lock names can look like route segments, and must be 1 to 512 UTF-16 code units long", async () => {
   const unique = crypto.randomUUID();
   const acquire = (segment: string) => service.post(`/v1/locks/${segment}/acquire`, { waitMs: 0 });
   for (const name of ["a+b", ":name", "*", "acquire"])
@@ -132,7 +132,7 @@ test("names look like any part of a path, and have 1 to 512 UTF-16 code units", 
   }
 });
 
-test("other paths are 404, and HEAD returns the same without a body", async () => {
+test("unknown paths return 404, and HEAD on a lock returns 200 without a body", async () => {
   const paths = [
     "/v1",
     "/v2/locks/x",
@@ -151,7 +151,7 @@ test("other paths are 404, and HEAD returns the same without a body", async () =
 
 const PAGE = "https://app.example";
 
-test("a page of a listed origin can send all requests and read all responses, and no other page can", async () => {
+test("CORS allows preflights and responses for origins in allowedOrigins, and for no others", async () => {
   const app = lockService({ ...service.options(), allowedOrigins: [PAGE, "http://localhost:*"] });
   const ask = (method: string, origin: string, path: string, headers = {}) =>
     send(app, method, path, { headers: { origin, ...headers } });
@@ -190,7 +190,7 @@ test("a page of a listed origin can send all requests and read all responses, an
   }
 });
 
-test("without listed origins, no page can read responses, and a preflight is a normal request", async () => {
+test("without allowedOrigins, no origin is allowed and OPTIONS is handled like any other request", async () => {
   const { path } = newLock();
   const answer = await service.call("GET", path, undefined, { origin: PAGE });
   expect(answer.headers.get("access-control-allow-origin")).toBeNull();

@@ -19,7 +19,7 @@ async function rewrite(namespace: string, id: string, change: object): Promise<s
   return text;
 }
 
-test("a key with new fields, scopes and limits gives the rights that this version knows", async () => {
+test("an API key with fields and scopes from a newer version grants only the scopes this version knows", async () => {
   const { caller, namespace } = start();
   const { id, key } = await caller.newKey({ scopes: ["locks:read"] });
   const text = await rewrite(namespace, id, {
@@ -43,7 +43,7 @@ test("a key with new fields, scopes and limits gives the rights that this versio
   expect(await service.gateway.command("HGET", `${namespace}:svc:keys`, id)).toBe(text);
 });
 
-test("a key in a newer format is refused and kept, and lists still work", async () => {
+test("an API key stored in a newer format gets 503, is left unchanged, and does not break the key list", async () => {
   const { caller, namespace } = start();
   const { id, key } = await caller.newKey();
   const known = await caller.newKey();
@@ -62,7 +62,7 @@ test("a key in a newer format is refused and kept, and lists still work", async 
 test.each([
   ["history", "events", "e", { type: "acquired", name: "a", actor: "x", at: 1 }],
   ["audit", "audit", "entry", { action: "lock-broken", actor: "x" }],
-])("the %s returns the readable entries of a newer version", async (path, key, field, entry) => {
+])("GET /v1/%s returns the entries from a newer version that it can parse, and skips the rest", async (path, key, field, entry) => {
   const { caller, namespace } = start();
   const add = (...fields: string[]) =>
     service.gateway.command("XADD", `${namespace}:svc:${key}`, "*", ...fields);
@@ -81,7 +81,7 @@ test.each([
   ]);
 });
 
-test("unknown fields of a newer version's response are ignored", async () => {
+test("replay ignores unknown fields in a response stored by a newer version", async () => {
   const kept = { status: 201, headers: [["content-type", "text/plain"]], text: "done", trailers: [] };
   const response = await replay(kept as unknown as StoredResponse, new Request("http://app"));
   expect([response.status, await response.text()]).toEqual([201, "done"]);
@@ -90,7 +90,7 @@ test("unknown fields of a newer version's response are ignored", async () => {
 test.each([
   [{ version: 2, status: 201, headers: [], brotli: "iw==" }, /newer version/],
   [{ status: 200, notKept: "encrypted" }, /status 200. The response was not stored/],
-])("a response that only a newer version can replay is refused", async (kept, message) => {
+])("replay rejects with answer-not-kept if only a newer version can read the stored response", async (kept, message) => {
   const refused = expect.objectContaining({
     code: "answer-not-kept",
     status: 409,

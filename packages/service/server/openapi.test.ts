@@ -20,7 +20,7 @@ test("/openapi.json is a valid OpenAPI 3.1 document", async () => {
   expect(await new Validator().validate(structuredClone(document))).toMatchObject({ valid: true });
 });
 
-test("every route of the protocol, and no other, exists and is described", async () => {
+test("the OpenAPI document describes exactly the protocol's routes, and the service serves each one", async () => {
   const described = Object.values<object>(document.paths).flatMap(Object.keys);
   expect(described).toHaveLength(Object.keys(routes).length);
   // Client generators rely on operation IDs.
@@ -34,7 +34,7 @@ test("every route of the protocol, and no other, exists and is described", async
   }
 });
 
-test("all examples are valid, and all references exist", () => {
+test("all OpenAPI examples match their schemas, and all references resolve", () => {
   const text = JSON.stringify(document);
   for (const [, section = "", name = ""] of text.matchAll(/"#\/components\/(\w+)\/([\w-]+)"/g))
     expect(document.components[section], `${section}/${name}`).toHaveProperty([name]);
@@ -52,7 +52,7 @@ test("all examples are valid, and all references exist", () => {
   expect(shown).not.toContain(false);
 });
 
-test("the server's URL is that of the document, also if mounted in another app", async () => {
+test("the OpenAPI server URL is the service's base path, even when mounted in another app", async () => {
   expect(document.servers).toEqual([{ url: "/" }]);
   const outer = new Hono().route("/team/locks", lockService(service.options()));
   const below = await (await outer.request("/team/locks/openapi.json")).json();

@@ -99,7 +99,7 @@ const provoked: Record<ProblemCode, () => Promise<Answer>> = {
     elsewhere({ redis: { url: service.gateway.url, token: "not-the-token" } }, newLock().path),
 };
 
-test.each(Object.entries(provoked))("%s", async (code, provoke) => {
+test.each(Object.entries(provoked))("the %s error response has the expected status, Cache-Control, and Retry-After", async (code, provoke) => {
   const answer = await provoke();
   expectProblem(answer, PROBLEMS[code as ProblemCode].status, code as ProblemCode);
   expect(answer.headers.get("cache-control")).toBe("no-store");
@@ -117,7 +117,7 @@ test.each(Object.entries(provoked))("%s", async (code, provoke) => {
 
 const SECRET = "secret-of-a-caller";
 
-test("an unexpected error is a 500; the log has its location in one line, and neither contains the request", () => {
+test("an unexpected error becomes a 500 and a one-line log of its location, both without the error message", () => {
   const error = new TypeError(`cannot read ${SECRET}\nand more ${SECRET}`);
   const problem = toProblem(error);
   expect(problem).toMatchObject({ status: 500, code: "internal" });

@@ -66,7 +66,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       timeout = PATIENCE.timeout,
     ) => vi.waitFor(async () => expect(await found(name)).toMatchObject(expected), { timeout, interval: 10 });
 
-    it("the error names an origin that the service refuses", async () => {
+    it("rejects with an error that names the page's origin if it is not in allowedOrigins", async () => {
       await using strict = await startService({ allowedOrigins: ["https://app.example"] });
       const page = await openTab({ service: strict.url });
       await expect(take(page, name, { waitMs: 0 })).rejects.toThrow(
@@ -77,7 +77,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       await expect(take(silent, name, { waitMs: 0 })).rejects.toThrow("didn't respond");
     });
 
-    it("a page that is left releases its locks and leaves all queues at once", async () => {
+    it("releases its locks and leaves all queues promptly when the user navigates away", async () => {
       const page = await openTab();
       const queue = `${name}-queue`;
       await using _held = await service.beside.acquire(queue, { ttlMs: 60_000 });
@@ -89,7 +89,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       await left;
     });
 
-    it("so does a closed tab, unless it has passed its leases on", async () => {
+    it("releases its locks when the tab is closed, unless it is configured to keep them", async () => {
       const [page, keeps] = [await openTab(), await openTab({ keep: "1" })];
       const kept = `${name}-kept`;
       await take(page, name);
@@ -99,7 +99,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       expect(await found(kept)).toMatchObject({ held: true });
     });
 
-    it("a page that returns from the back/forward cache finds its lease lost, and queues again", async () => {
+    it("reports its lease as lost and rejoins the queue when restored from the back/forward cache", async () => {
       const page = await openTab();
       const queue = `${name}-queue`;
       const held = await service.beside.acquire(queue, { ttlMs: 60_000 });
@@ -123,7 +123,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       await reported(queue, "true");
     });
 
-    it("the client of a removed frame refuses an acquire", async () => {
+    it("rejects an acquire after its iframe is removed", async () => {
       const page = await open("elsewhere");
       const outcome = await page.evaluate(async (name) => {
         const frame = Object.assign(document.createElement("iframe"), { src: `tab.html${location.search}` });
@@ -138,7 +138,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       await until(name, { held: false }, SOON_MS);
     });
 
-    it("the locks of a terminated worker are released, and it leaves all queues", async () => {
+    it("releases a worker's locks and leaves its queues when the worker is terminated", async () => {
       const page = await openTab();
       const queue = `${name}-queue`;
       await using _held = await service.beside.acquire(queue, { ttlMs: 60_000 });
@@ -148,7 +148,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       await Promise.all([until(name, { held: false }, SOON_MS), until(queue, { waiting: 0 }, SOON_MS)]);
     });
 
-    it("the locks of a closed tab's worker are released", async () => {
+    it("releases a worker's locks when the tab is closed", async () => {
       const page = await openTab();
       await page.evaluate((name) => tab.startWorker(name), name);
       await page.close({ runBeforeUnload: true });
@@ -160,7 +160,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       const shows = (page: Page, text: string | RegExp) =>
         vi.waitFor(async () => expect(await lock(page)).toMatch(text), PATIENCE);
 
-      it("shows the position in the queue, then the lease, and sends one request in StrictMode", async () => {
+      it("shows the queue position and then the lease, and sends only one acquire request in StrictMode", async () => {
         const ahead = [0, 1].map(() => service.client().client);
         const first = await service.beside.acquire(name, { ttlMs: 60_000 });
         const turns = [];
@@ -182,7 +182,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
         expect(await found(name)).toEqual({ held: true, waiting: 0 });
       });
 
-      it("a page that crashes blocks its lock for at most 15 s", async () => {
+      it("uses a default TTL of at most 15 s", async () => {
         const page = await open("react", { name, ttl: "" });
         await shows(page, `${name} held`);
         const [holder] = (await service.beside.inspect(name)).holders;
@@ -190,7 +190,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
         expect(holder?.expiresAt).toBeLessThanOrEqual(Date.now() + 15_000);
       });
 
-      it("releases the lock with release(), with another name, and on unmount", async () => {
+      it("releases the lock on release(), when the name changes, and on unmount", async () => {
         const page = await open("react", { name });
         await shows(page, `${name} held`);
         await page.click("#release");
@@ -211,7 +211,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
         await until(`${name}-other`, { held: false });
       });
 
-      it("reports a broken lock and one that was lost with the network, and acquires it again", async () => {
+      it("reports the lock as lost after a force-release or network outage, and reacquires it on retry", async () => {
         const page = await open("react", { name, ttl: "4000" });
         await shows(page, `${name} held`);
         expect(await service.beside.forceRelease(name)).toBe(true);

@@ -78,7 +78,7 @@ for (const { name: browserName, isInstalled, start } of BROWSERS)
         return tab.close();
       }
 
-      it("one tab acquires a lock, another waits, and the first hands over", async () => {
+      it("passes a lock to a waiting tab when the holding tab releases it", async () => {
         const name = service.name();
         const [first, second] = [await open(), await open()];
         await first.evaluate((name) => page.acquire(name), name);
@@ -93,7 +93,7 @@ for (const { name: browserName, isInstalled, start } of BROWSERS)
       });
 
       it.each(["as it is", "while its script is slow"])(
-        "a tab that is closed %s releases the leases of all its clients, and leaves its queues",
+        "releases all leases and leaves all queues when the tab is closed %s",
         async (how) => {
           const tab = await open();
           const allEnded = await takeOneOfEach(tab);
@@ -103,14 +103,14 @@ for (const { name: browserName, isInstalled, start } of BROWSERS)
         },
       );
 
-      it("so does a page that is reloaded", async () => {
+      it("releases all leases and leaves all queues when the page is reloaded", async () => {
         const tab = await open();
         const allEnded = await takeOneOfEach(tab);
         await tab.reload();
         await allEnded();
       });
 
-      it("offline, a lease expires and a waiter goes on, which gets its lock when the network is back", async () => {
+      it("loses a held lease while offline, but keeps waiting for another lock and gets it when back online", async () => {
         await using network = await startNetwork(service.url, () => {});
         const tab = await open(network.url);
         const kept = service.name();
@@ -127,7 +127,7 @@ for (const { name: browserName, isInstalled, start } of BROWSERS)
         await shows(tab, awaited.name, "held");
       });
 
-      it("Web Locks exclude each other across tabs, and pass to the waiter when the callback ends", async () => {
+      it("makes Web Locks exclusive across tabs, and passes the lock to the waiter when the callback ends", async () => {
         const name = service.name();
         const [first, second] = [await open(), await open()];
         await first.evaluate((name) => page.request(name), name);

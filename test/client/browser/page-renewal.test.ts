@@ -11,7 +11,7 @@ declare const lab: Lab;
 
 const TTL_MS = 8000;
 
-describe.skipIf(chromiumPath() === null && !process.env.CI)("a page's leases", { timeout: 200_000 }, () => {
+describe.skipIf(chromiumPath() === null && !process.env.CI)("lease renewal in a browser page", { timeout: 200_000 }, () => {
   const scene = useLab();
 
   async function keepAll(page: Page, ttlMs = TTL_MS) {
@@ -32,7 +32,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("a page's leases", {
       }, PATIENCE);
   }
 
-  it("are kept in a hidden tab whose timers run once a minute, also if its policy forbids workers", async () => {
+  it("keeps leases in a hidden tab with throttled timers, even if the page's policy forbids workers", async () => {
     // Chromium throttles the fifth chained timer. A shorter lease would renew before then, restarting the chain.
     const ttlMs = 24_000;
     const tabs = [];
@@ -54,7 +54,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("a page's leases", {
   });
 
   it.each(["beforeunload", "confirm"])(
-    "are kept during a dialog that lasts longer than they do: %s",
+    "keeps leases while a %s dialog stays open for longer than the TTL",
     async (type) => {
       const page = await scene.open();
       const names = await keepAll(page);
@@ -74,7 +74,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("a page's leases", {
     },
   );
 
-  it("are lost if they are taken during a dialog, and the page says so afterwards", async () => {
+  it("reports a lease as lost after a dialog closes if it was force-released while the dialog was open", async () => {
     const page = await scene.open();
     const [hooked, ...others] = await keepAll(page);
     const asked = new Promise<Dialog>((resolve) => page.once("dialog", resolve));
@@ -87,7 +87,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("a page's leases", {
     expect(await page.evaluate(() => lab.lock?.status === "lost" && lab.lock.reason)).toBe("taken");
   });
 
-  it("are lost in a frozen tab, which shows that before its own code runs", async () => {
+  it("reports leases that expired in a frozen tab as lost before the page's resume handler runs", async () => {
     const page = await scene.open();
     await page.evaluate(() =>
       document.addEventListener("resume", () => {
@@ -102,7 +102,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("a page's leases", {
     await vi.waitFor(async () => expect(await page.title()).toBe("lost 2"), PATIENCE);
   });
 
-  it("are renewed while seven other windows wait over HTTP/1.1, and each of those gets its turn", async () => {
+  it("keeps leases while seven other windows wait over HTTP/1.1, and each window gets its lock", async () => {
     const editor = await scene.open();
     const names = await keepAll(editor);
     const waits = [];
@@ -122,7 +122,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("a page's leases", {
     }
   });
 
-  it("are released by a tab that is closed after its first token has expired", async () => {
+  it("releases leases when the tab is closed, even after its first access token has expired", async () => {
     const name = scene.service.name();
     const page = await scene.open({ tokenSeconds: "8" });
     await page.evaluate(async (name) => void (await lab.client.acquire(name, { ttlMs: 60_000 })), name);

@@ -18,7 +18,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
   }
   const takeNext = (name: string) => scene.service.beside.acquire(name, { ttlMs: 60_000, waitMs: 30_000 });
 
-  it("is idle as soon as its lease is released directly", async () => {
+  it("becomes idle immediately when lease.release() is called directly", async () => {
     const { page } = await holding();
     const shown = await page.evaluate(async () => {
       if (lab.lock?.status === "held") void lab.lock.lease.release();
@@ -28,13 +28,13 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
     expect(shown).toBe("idle");
   });
 
-  it("loses the lock at a maxHoldMs below its default ttlMs", async () => {
+  it("reports the lock as lost after maxHoldMs, even if that is shorter than the default ttlMs", async () => {
     const page = await scene.open();
     await page.evaluate((name) => lab.render(name, { renew: { maxHoldMs: 3000 } }), scene.service.name());
     await scene.shows(page, "lost");
   });
 
-  it("does not show its former lease when <Activity> shows it again", async () => {
+  it("does not report its old lease as held when a hidden <Activity> becomes visible again", async () => {
     const { page, name } = await holding();
     await page.evaluate((name) => lab.render(name, {}, "hidden"), name);
     const next = await takeNext(name);
@@ -43,7 +43,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
     await scene.shows(page, "held");
   });
 
-  it("does not show its former lease when the name changes and comes back", async () => {
+  it("does not report its old lease as held when the lock name changes and then changes back", async () => {
     const { page, name } = await holding();
     await takeNext(`${name}-other`);
     await page.evaluate((name) => lab.render(`${name}-other`), name);
@@ -51,7 +51,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
     expect(await page.evaluate((name) => lab.render(name), name)).toBe("waiting");
   });
 
-  it("is offline when it is mounted without a network, and gets the lock when that is back", async () => {
+  it("reports offline if mounted without a network, and acquires the lock when back online", async () => {
     const page = await scene.open();
     await page.setOfflineMode(true);
     await page.evaluate((name) => lab.render(name), scene.service.name());
@@ -67,7 +67,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
     await scene.shows(page, "failed");
   });
 
-  it("keeps its place in the queue if it may not take over", async () => {
+  it("keeps its queue position if takeOver() is rejected for lack of permission", async () => {
     const name = scene.service.name();
     const other = await takeNext(name);
     const page = await scene.open();
@@ -78,7 +78,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
     await scene.shows(page, "held");
   });
 
-  it("is never held by a turn that came and went while its tab was frozen", async () => {
+  it("never reports held for a lease that was granted and expired while the tab was frozen", async () => {
     const name = scene.service.name();
     const first = await takeNext(name);
     const page = await scene.open();
@@ -93,7 +93,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
     expect(await page.evaluate(() => [...lab.statuses])).not.toContain("held");
   });
 
-  it("saves and lets go after idleMs, and says why", async () => {
+  it('saves and releases the lock after idleMs, with the reason "inactivity"', async () => {
     const { page, name } = await holding({ idleMs: 3000 });
     await scene.shows(page, "idle");
     const state = await page.evaluate(() => ({
@@ -104,7 +104,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
     await scene.until(name, { held: false });
   });
 
-  it("leaves the queue after idleMs in a hidden tab, but not in one that somebody looks at", async () => {
+  it("leaves the queue after idleMs in a hidden tab, but not in a visible tab", async () => {
     const { name } = await takeNext(scene.service.name());
     const [seen, forgotten] = [await scene.open({}, "window"), await scene.open({}, "window")];
     for (const page of [seen, forgotten])

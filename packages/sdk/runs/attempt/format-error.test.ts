@@ -8,7 +8,7 @@ const because = (message: string, cause: unknown) => new Error(message, { cause 
 const withCode = (error: Error, code: string) => Object.assign(error, { code });
 const systemError = (message: string, fields: object) => Object.assign(new Error(message), fields);
 
-describe("the text of an error", () => {
+describe("errorText", () => {
   const refused = (address: string) =>
     systemError(`connect ECONNREFUSED ${address}:80`, {
       syscall: "connect",
@@ -18,14 +18,14 @@ describe("the text of an error", () => {
     });
 
   it.each<[string, unknown, string]>([
-    ["without a cause", withCode(new RangeError("too far"), "E1"), "RangeError: too far"],
-    ["that is a text", "no rows", "no rows"],
-    ["that is empty", "", "Error"],
-    ["that is undefined", undefined, "undefined"],
-    ["that is a plain object", { message: "no such table", request: "s3cret" }, "Error: no such table"],
-    ["that cannot be read", Object.create(null), "an error with no message"],
+    ["an error without a cause", withCode(new RangeError("too far"), "E1"), "RangeError: too far"],
+    ["a thrown string", "no rows", "no rows"],
+    ['an empty string as "Error"', "", "Error"],
+    ["a thrown undefined", undefined, "undefined"],
+    ["a plain object using only its message", { message: "no such table", request: "s3cret" }, "Error: no such table"],
+    ['an object with no prototype as "an error with no message"', Object.create(null), "an error with no message"],
     [
-      "with a chain of causes",
+      "an error with its chain of causes",
       because(
         "no report",
         because("fetch failed", withCode(new Error("other side closed"), "UND_ERR_SOCKET")),
@@ -33,29 +33,29 @@ describe("the text of an error", () => {
       "Error: no report; caused by Error: fetch failed; caused by Error: other side closed (UND_ERR_SOCKET)",
     ],
     [
-      "from a host with two addresses",
+      "a connection error with both addresses that were tried",
       because("fetch failed", new AggregateError([refused("::1"), refused("127.0.0.1")])),
       "Error: fetch failed; caused by AggregateError; caused by Error: connect ECONNREFUSED ::1:80; " +
         "and by Error: connect ECONNREFUSED 127.0.0.1:80",
     ],
     [
-      "that aggregates many",
+      "an AggregateError with its first three errors and a count of the rest",
       new AggregateError(["a", "b", "c", "d", "e"], "all failed"),
       "AggregateError: all failed; caused by a; and by b; and by c; and by 2 more",
     ],
-    ["whose cause is data", because("refused", { headers: "s3cret" }), "Error: refused"],
-    ["whose cause has only a code", because("refused", { code: 42 }), "Error: refused; caused by (42)"],
-  ])("%s", (_, error, text) => {
+    ["an error without its cause if the cause is plain data", because("refused", { headers: "s3cret" }), "Error: refused"],
+    ["a cause that has only an error code", because("refused", { code: 42 }), "Error: refused; caused by (42)"],
+  ])("formats %s", (_, error, text) => {
     expect(errorText(error)).toBe(text);
   });
 
-  it("names each error of a circle once", () => {
+  it("lists each error once if the causes form a cycle", () => {
     const inner = new Error("inner");
     inner.cause = because("outer", inner);
     expect(errorText(inner.cause)).toBe("Error: outer; caused by Error: inner");
   });
 
-  it("keeps what it has read before a getter throws, and ends a chain without an end", () => {
+  it("stops at a cause getter that throws, and truncates an infinite chain of causes", () => {
     const withCause = (get: () => unknown) => Object.defineProperty(new Error("a"), "cause", { get });
     const endless = (): Error => withCause(endless);
     expect(
@@ -69,7 +69,7 @@ describe("the text of an error", () => {
     expect(errorText(endless())).toContain("; …; caused by Error: a");
   });
 
-  it("keeps the first and the last cause of a long chain of long messages, within the limit", () => {
+  it("keeps the first error and the last cause when truncating a long chain to the length limit", () => {
     let error = new Error("the disk is full");
     for (let depth = 20; depth > 0; depth--) error = because(`${depth} ${"😀 is long ".repeat(500)}`, error);
     const text = errorText(error);
@@ -79,7 +79,7 @@ describe("the text of an error", () => {
     expect(text.isWellFormed()).toBe(true);
   });
 
-  it("hides a password before it cuts the text there", () => {
+  it("redacts a password that spans the truncation point", () => {
     const text = errorText(
       `${"x".repeat(TASK_LIMITS.errorLength - 20)} redis://ann:s3cret-and-more@db.example`,
     );
@@ -114,13 +114,13 @@ const FORMS = [
   ['{"set-cookie":["', "sid=SECRET", '"]}'],
 ] as const;
 
-describe("an error's own message", () => {
+describe("errorText redaction in the top-level message", () => {
   it.each<readonly [string, string, string]>([
     ...FORMS,
     ["POST https://api.telegram.org/bot123456:", "AA-SECRET", "/sendMessage"],
     ["POST https://hooks.slack.com/services/T0/B0/", "SECRET", ""],
     ["POST https://discord.com/api/webhooks/123/", "a_SECRET", "?wait=true"],
-  ])("loses only the secret after %j", (before, secret, after) => {
+  ])("redacts only the secret that follows %j", (before, secret, after) => {
     const error = because(
       `${before}${secret.replaceAll("SECRET", "dXNlcjpwYXNz")}${after} answered 500 for ann@b.example`,
       "no rows",
@@ -130,7 +130,7 @@ describe("an error's own message", () => {
     );
   });
 
-  it("loses all values of a failed query", () => {
+  it("redacts all parameter values of a failed query", () => {
     const query = "Failed query: insert\ninto a\nparams: ";
     expect(errorText(`${query}O'Brien,{"a":1},two\nlines,SECRET`)).toBe(`${query}***`);
   });
@@ -152,12 +152,12 @@ describe("an error's own message", () => {
     "Failed to refresh token: TypeError: fetch failed",
     '{"errors":{"password":["is too short"],"email":["is taken"]}}',
     "Invalid arguments\nparams: userId is required",
-  ])("stays %j", (message) => {
+  ])("leaves %j unchanged", (message) => {
     expect(errorText(new Error(message))).toBe(`Error: ${message}`);
   });
 });
 
-describe("a cause", () => {
+describe("errorText redaction in an error's cause", () => {
   const notFound = (hostname: string) =>
     systemError(`getaddrinfo ENOTFOUND ${hostname}`, { syscall: "getaddrinfo", code: "ENOTFOUND", hostname });
 
@@ -174,12 +174,12 @@ describe("a cause", () => {
     [notFound("ann:s3cret@db.example"), "Error: getaddrinfo ENOTFOUND ***"],
     [withCode(new Error('relation "users" is missing'), "42P01"), "Error: relation *** (42P01)"],
     [withCode(new Error("refused"), "4/0AbCd-s3cret"), "Error: refused"],
-  ])("%s becomes %j", (cause, kept) => {
+  ])("formats the cause %s as %j", (cause, kept) => {
     expect(errorText(because("failed", cause))).toBe(`Error: failed; caused by ${kept}`);
   });
 });
 
-describe("a random key", () => {
+describe("errorText redaction of random secret keys", () => {
   const keys = fc
     .tuple(fc.nat(), fc.integer({ min: 12, max: 64 }), fc.constantFrom("base64", "base64url", "hex" as const))
     .map(([seed, bytes, encoding]) =>
@@ -187,14 +187,14 @@ describe("a random key", () => {
     );
   const RUNS = { seed: 1, numRuns: 2000 };
 
-  it("leaves nothing in a message that quotes it in a known form", () => {
+  it("redacts the whole key if the message contains it in a known credential format", () => {
     const property = fc.property(keys, fc.constantFrom(...FORMS), (key, [before, secret, after]) => {
       expect(errorText(before + secret.replaceAll("SECRET", key) + after)).toBe(`${before}***${after}`);
     });
     fc.assert(property, RUNS);
   });
 
-  it("leaves nothing in a cause, whatever surrounds it", () => {
+  it("redacts the key in a cause, regardless of the surrounding text", () => {
     const around = fc.oneof(fc.constant(" "), fc.string());
     const property = fc.property(keys, around, around, (key, before, after) => {
       const text = errorText(because("failed", new Error(before + key + after)));

@@ -28,8 +28,8 @@ const leaseOf = async (token: string, name: string, body = {}) => {
   return answer.json.lease;
 };
 
-describe("a tenant", () => {
-  test("has separate names: a lock of another tenant is neither visible nor affected", async () => {
+describe("tenant isolation", () => {
+  test("a tenant cannot see or affect another tenant's lock with the same name", async () => {
     const theirs = await leaseOf(acme.key, "invoice");
     const unused = (await inspect(other.key, "invoice")).json;
     expect(unused).toMatchObject({ held: false, lastFence: 0, holders: [] });
@@ -52,7 +52,7 @@ describe("a tenant", () => {
     expect(mine.owner).not.toBe(owner);
   });
 
-  test("can be chosen by the operator only", async () => {
+  test("only the operator can switch tenants with the holdfast-tenant header", async () => {
     const headers = { "holdfast-tenant": "acme" };
     await leaseOf(acme.key, "of-acme");
     const seen = await caller.call("GET", "/v1/locks/of-acme", { headers });
@@ -76,7 +76,7 @@ describe("a tenant", () => {
     expect(own.json.tenant).toBe("acme");
   });
 
-  test("cannot access another tenant's keys with special lock names", async () => {
+  test("crafted lock names cannot reach another tenant's Redis keys", async () => {
     const { fence } = await leaseOf(acme.key, "x");
     for (const name of [".acme:{x}", "}.acme:{x", "../acme:{x}", ":{x}", "x}:queue", "svc:keys"]) {
       await leaseOf(other.key, name);
@@ -87,10 +87,10 @@ describe("a tenant", () => {
   });
 });
 
-describe("an attempt", () => {
+describe("attempt ID isolation between API keys", () => {
   const attemptId = "order-42-try-1";
 
-  test("returns its lease again to the same key only", async () => {
+  test("repeating an attempt ID returns the existing lease only to the API key that acquired it", async () => {
     const second = await caller.newKey({ scopes: ALL, tenant: "acme" });
     const first = await leaseOf(acme.key, "order", { attemptId });
     expect((await leaseOf(acme.key, "order", { attemptId })).owner).toBe(first.owner);
@@ -115,7 +115,7 @@ describe("an attempt", () => {
     expect((await leaseOf(other.key, "order", { attemptId })).owner).not.toBe(first.owner);
   });
 
-  test("can be withdrawn by the same key only", async () => {
+  test("another API key cannot withdraw an acquire attempt", async () => {
     const second = await caller.newKey({ scopes: ALL, tenant: "acme" });
     const lease = await leaseOf(acme.key, "withdrawn", { attemptId });
     const body = { attemptId, owner: lease.owner };
@@ -123,7 +123,7 @@ describe("an attempt", () => {
     expect((await leaseOf(acme.key, "withdrawn", { attemptId })).fence).toBe(lease.fence);
   });
 
-  test("of the operator is not accessible with a key", async () => {
+  test("an API key cannot get the operator's lease by reusing its attempt ID", async () => {
     const lease = await leaseOf(OPERATOR, "of-operator", { attemptId });
     const own = await caller.newKey({ scopes: ALL });
     for (const body of [{ attemptId }, { owner: attemptId }, { owner: attemptId, attemptId }])
@@ -131,7 +131,7 @@ describe("an attempt", () => {
     expect((await leaseOf(OPERATOR, "of-operator", { attemptId })).owner).toBe(lease.owner);
   });
 
-  test("can be passed on together with its owner token", async () => {
+  test("another API key can release a lease if given its attempt ID and owner token", async () => {
     const second = await caller.newKey({ tenant: "acme" });
     const { owner, attemptId, fence } = await leaseOf(acme.key, "handed");
     const body = { owner, attemptId, fence };
@@ -140,8 +140,8 @@ describe("an attempt", () => {
   });
 });
 
-describe("a prefix", () => {
-  test("allows exactly the names that begin with it, however the path is written", async () => {
+describe("an API key restricted to name prefixes", () => {
+  test("can access only names that start with its prefix, regardless of how the path is encoded", async () => {
     const { key } = await caller.newKey({ scopes: ALL, prefixes: ["web:"] });
     const status = async (path: string) =>
       (await caller.call("GET", `/v1/locks/${path}`, { token: key })).status;
@@ -154,7 +154,7 @@ describe("a prefix", () => {
       expect([path, await status(path)]).toEqual([path, 400]);
   });
 
-  test("applies to names in bodies, to latches and their channels, and to lists", async () => {
+  test("is also restricted in request bodies, latches, latch channels, and lock lists", async () => {
     const { key } = await caller.newKey({ scopes: ALL, prefixes: ["web:", "shop:"] });
     const post = (path: string, body: object) => caller.call("POST", path, { token: key, body });
     for (const name of ["web:a", "shop:b", "api:c"]) await leaseOf(OPERATOR, name);
@@ -181,6 +181,6 @@ describe("a prefix", () => {
   });
 });
 
-test("no response, event or log above contains a secret", () => {
+test("no response, event, or log from the tests in this file contains a secret", () => {
   caller.expectUntold(OPERATOR, acme.key.slice(16), other.key.slice(16), "local-token");
 });

@@ -15,7 +15,7 @@ afterEach(() => vi.restoreAllMocks());
 const inspect = (caller: Caller, name: string, token: string | null) =>
   caller.call("GET", `/v1/locks/${name}`, { token });
 
-test("a key gives its rights, and is never shown again", async () => {
+test("an API key grants only its scopes and prefixes, and its secret is returned only on creation", async () => {
   const options = service.options();
   const caller = callerOf(options);
   const made = await caller.newKey({
@@ -56,7 +56,7 @@ test("a key gives its rights, and is never shown again", async () => {
     ).not.toContain(token.slice(16));
 });
 
-test("a wrong key gets the same 401, whichever part is wrong", async () => {
+test("an invalid API key gets the same 401 response regardless of which part is wrong", async () => {
   const caller = callerOf(service.options());
   const { key } = await caller.newKey();
   const other = await caller.newKey();
@@ -106,7 +106,7 @@ test("a wrong key gets the same 401, whichever part is wrong", async () => {
   caller.expectUntold(key.slice(16), other.key.slice(16));
 });
 
-test("a revoked key is refused at once by this instance, and by others after keyCacheMs", async () => {
+test("a revoked API key is rejected immediately by the revoking instance, and by others after keyCacheMs", async () => {
   const shared = { ...service.options(), keyCacheMs: 300 };
   const here = callerOf(shared);
   const elsewhere = callerOf({ ...shared, allowedOrigins: ["https://another-isolate.example"] });
@@ -120,7 +120,7 @@ test("a revoked key is refused at once by this instance, and by others after key
   expectProblem(await here.call("DELETE", "/v1/keys/..%2Fx"), 422, "invalid-argument");
 });
 
-test("an expired key is refused, and forgotten after a month. None can be created with a past expiry", async () => {
+test("an expired API key is rejected and deleted a month later, and a past expiresAt is invalid", async () => {
   const options = service.options();
   const caller = callerOf(options);
   const { key } = await caller.newKey({ expiresAt: Date.now() + 60_000 });
@@ -136,7 +136,7 @@ test("an expired key is refused, and forgotten after a month. None can be create
   expectProblem(await caller.call("POST", "/v1/keys", { body }), 422, "invalid-argument");
 });
 
-test("a key cannot create another one with more rights", async () => {
+test("an API key cannot create a key with more permissions than its own", async () => {
   const caller = callerOf(service.options());
   const expiresAt = Date.now() + 3_600_000;
   const { key: token } = await caller.newKey({
@@ -175,7 +175,7 @@ test("a key cannot create another one with more rights", async () => {
     );
 });
 
-test("a key with locks:admin lists and revokes only keys without further rights", async () => {
+test("an API key with locks:admin can list and revoke only keys with no more permissions than its own", async () => {
   const caller = callerOf(service.options());
   const admin = { scopes: ["locks:acquire", "locks:read", "locks:admin"] as const };
   const [acme, web, other, own] = [
@@ -203,7 +203,7 @@ test("a key with locks:admin lists and revokes only keys without further rights"
     expectProblem(await caller.call(method, path, { token: other.key }), 403, "forbidden");
 });
 
-test("a key over its rate limit gets Retry-After, and other keys are not affected", async () => {
+test("an API key over its rate limit gets 429 with Retry-After, and other keys are not affected", async () => {
   const options = service.options();
   const caller = callerOf(options);
   const { key, id } = await caller.newKey({ rateLimit: { requests: 3, windowMs: 600_000 } });
@@ -222,7 +222,7 @@ test("a key over its rate limit gets Retry-After, and other keys are not affecte
   for (const name of keys) expect(await service.gateway.command("pttl", name)).toBeGreaterThan(0);
 });
 
-test("the audit log lists actions in order, and each key sees only its part", async () => {
+test("the audit log lists actions in order, filtered by the caller's tenant and prefixes", async () => {
   const options = service.options();
   const caller = callerOf(options);
   const headers = { "holdfast-tenant": "acme" };
@@ -255,7 +255,7 @@ test("the audit log lists actions in order, and each key sees only its part", as
   caller.expectUntold(admin.key.slice(16));
 });
 
-test("the first page has the latest keys, and `contains` searches labels and ids", async () => {
+test("GET /v1/keys returns the newest keys on the first page, and `contains` searches labels and IDs", async () => {
   const app = lockApp(service.options());
   type Page = { readonly keys: KeyInfo[]; readonly cursor?: string };
   // IDs never contain `!`.
@@ -280,7 +280,7 @@ test("the first page has the latest keys, and `contains` searches labels and ids
   expect(labels(await page(`contains=${first.keys[0]?.id}`))).toEqual(["four"]);
 });
 
-test("many requests with unknown keys cause few lookups, and cached keys keep working", async () => {
+test("a flood of unknown API keys causes a limited number of lookups, and cached keys keep working", async () => {
   // Freeze time, because lookups are rate limited and 300 requests may take several seconds.
   vi.useFakeTimers({ toFake: ["Date", "performance"] });
   onTestFinished(() => void vi.useRealTimers());
@@ -304,7 +304,7 @@ test("many requests with unknown keys cause few lookups, and cached keys keep wo
   expect(refused.length).toBeLessThan(5);
 });
 
-test("without the database, rate limits do not apply; a reached limit needs no request for a second", async () => {
+test("an exceeded rate limit is cached briefly, and is not enforced while the database is down", async () => {
   const caller = callerOf(service.options());
   const { key } = await caller.newKey({ rateLimit: { requests: 2, windowMs: 3_600_000 } });
   const ask = async () => (await caller.call("GET", "/v1/me", { token: key })).status;
@@ -320,7 +320,7 @@ test("without the database, rate limits do not apply; a reached limit needs no r
   service.gateway.faults.clear();
 });
 
-test("a key is revoked even if the reply was lost", async () => {
+test("an API key is revoked even if the database's reply to the revocation is lost", async () => {
   const caller = callerOf(service.options());
   const { id, key } = await caller.newKey();
   const ask = async () => (await caller.call("GET", "/v1/me", { token: key })).status;

@@ -102,7 +102,7 @@ async function walk(route: string, token: string, { app } = caller) {
   return { status: response.status, text: await response.text() };
 }
 
-test("the table lists every route that needs a key, with its scope", () => {
+test("the table in accounts.md lists every authenticated route with its required scope", () => {
   const signed = Object.values(routes).filter(({ security }) => security.length > 0);
   expect(TABLE.map(({ route, scope }) => `${route} ${scope}`).sort()).toEqual(
     signed.map((route) => `${route.method.toUpperCase()} ${route.path} ${scopeOf(route)}`).sort(),
@@ -115,7 +115,7 @@ describe.each(TABLE)("$route", ({ route, scope, names }) => {
     expect((await walk(route, key)).status).toBe(scope ? 403 : 200);
   });
 
-  test("keeps a key within its prefixes", async () => {
+  test("does not expose names outside the API key's prefixes", async () => {
     const { status, text } = await walk(route, (await newKey({ prefixes: ["mine:"] })).key);
     if (names === "checked") expect(status, text).toBe(403);
     else expect(status, text).toBe(route.startsWith("DELETE") ? 404 : 200);
@@ -124,7 +124,7 @@ describe.each(TABLE)("$route", ({ route, scope, names }) => {
     expect(text).not.toMatch(/"grants":[1-9]|holdfast_lock_events_total/);
   });
 
-  test("keeps a key within its tenant", async () => {
+  test("does not expose data from outside the API key's tenant", async () => {
     const tenant = `t${TABLE.findIndex((row) => row.route === route)}`;
     const { status, text } = await walk(route, (await newKey({ tenant })).key);
     expect([200, 201, 204, 404, 409], text).toContain(status);
@@ -133,44 +133,44 @@ describe.each(TABLE)("$route", ({ route, scope, names }) => {
     expect(text).not.toMatch(isAskedFor ? /hidden-host/ : /secret|hidden-host|tenant=""/);
   });
 
-  test("refuses a revoked key", async () => {
+  test("rejects a revoked API key with 401", async () => {
     const { key, id } = await newKey();
     await caller.call("DELETE", `/v1/keys/${id}`);
     expect((await walk(route, key)).status).toBe(401);
   });
 
-  test("counts against a rate limit", async () => {
+  test("returns 429 if the API key is over its rate limit", async () => {
     const { key } = await newKey({ rateLimit: { requests: 1, windowMs: 3_600_000 } });
     await walk("GET /v1/me", key);
     expect((await walk(route, key)).status).toBe(429);
   });
 
   if (JSON.stringify(BODIES[route] ?? {}).includes("ttlMs"))
-    test("keeps a key within its longest lease", async () => {
+    test("rejects a ttlMs above the API key's maxTtlMs", async () => {
       expect((await walk(route, (await newKey({ maxTtlMs: 1000 })).key)).status).toBe(422);
     });
 });
 
-describe("a key without a tenant that is not the operator's", () => {
-  test("sees no tenant in /metrics", async () => {
+describe("a non-operator API key with no tenant", () => {
+  test("cannot see other tenants in /metrics", async () => {
     expect((await walk("GET /metrics", OPERATOR)).text).toContain(`${SECRET}-tenant`);
     expect((await walk("GET /metrics", (await newKey()).key)).text).not.toContain(`${SECRET}-tenant`);
   });
 });
 
-describe("what changes keys", () => {
+describe("API key management routes", () => {
   test.each([
     { expiresAt: Date.now() + 3_600_000 },
     { rateLimit: { requests: 100, windowMs: 1000 } },
     { maxTtlMs: 60_000 },
-  ])("a key with %j neither sees nor revokes one without that limit", async (limit) => {
+  ])("a key limited by %j cannot list or revoke a key without that limit", async (limit) => {
     const { key } = await newKey(limit);
     expect((await walk("GET /v1/keys", key)).text).not.toContain(keyId);
     expect((await walk("DELETE /v1/keys/{id}", key)).status).toBe(404);
   });
 
   test.each(["POST /v1/keys", "DELETE /v1/keys/{id}"])(
-    "%s refuses a revoked key that its instance has cached",
+    "%s rejects a revoked key even if the instance still has it cached",
     async (route) => {
       const other = callerOf({ ...options, keyCacheMs: 600_000 });
       const { key, id } = await newKey();

@@ -94,7 +94,7 @@ const lockHeld = (name: string, heldMs: number, more: Partial<SeenLock> = {}): S
   ...more,
 });
 
-test("jobs come first, then long holds, long waits and losses, each with its link", () => {
+test("alerts link to the dashboard and are ordered: jobs, long holds, long waits, lost leases", () => {
   const locks = [
     lockHeld("a b", 3_600_000, { waitingSince: now - 300_000 }),
     lockHeld("fine", 3_599_999, { waitingSince: now - 299_999 }),
@@ -114,7 +114,7 @@ test("jobs come first, then long holds, long waits and losses, each with its lin
   expect(findChanges(NOTHING, all, { ...options, ...off }).alerts).toEqual([]);
 });
 
-test("an alert is over when it is known that its problem is", () => {
+test("an alert is resolved only after a complete check shows that the problem is gone", () => {
   const open = findChanges(NOTHING, seen({ locks: [lockHeld("a", 3_600_000)], jobs: [job] }), options);
   const later = (more: Partial<Check>) =>
     findChanges(open.reported ?? NOTHING, seen({ now: now + 60_000, ...more }), options);
@@ -127,7 +127,7 @@ test("an alert is over when it is known that its problem is", () => {
   expect(resolved[0]?.text).toMatch(/^Resolved: /);
 });
 
-test("a reading that is older than the one behind an alert does not end it", () => {
+test("an alert is not resolved by a check that started before the check that raised it", () => {
   const { reported = NOTHING } = findChanges(NOTHING, seen({ locks: [lockHeld("a", 3_600_000)] }), options);
   const older = findChanges(reported, seen({ startedAt: now - 500, now: now + 500 }), options);
   expect(older).toMatchObject({ resolved: [], isPostponed: true });
@@ -135,7 +135,7 @@ test("a reading that is older than the one behind an alert does not end it", () 
   expect(findChanges(reported, seen({ startedAt: now - 3_600_000 }), options).resolved).toHaveLength(1);
 });
 
-test("a hold that goes on is not resolved by other settings", () => {
+test("a long-hold alert stays open if heldMs is raised, and closes if the rule is disabled", () => {
   const check = seen({ locks: [lockHeld("a", 3_600_000)] });
   const { reported = NOTHING } = findChanges(NOTHING, check, options);
   expect(findChanges(reported, check, { ...options, heldMs: 7_200_000 }).resolved).toEqual([]);
@@ -144,7 +144,7 @@ test("a hold that goes on is not resolved by other settings", () => {
   ]);
 });
 
-test("an alert that an earlier version has stored stays open until its job succeeds", () => {
+test("an alert stored by an earlier version stays open until its job succeeds", () => {
   const [alert] = findChanges(NOTHING, seen({ jobs: [job] }), options).alerts;
   const stored = { ...NOTHING, open: alert ? [{ alert, keys: ["job nightly"] }] : [] };
   const running = { ...job, state: "running", overdue: false, error: null } as const;
@@ -153,7 +153,7 @@ test("an alert that an earlier version has stored stays open until its job succe
   expect(resolved).toMatchObject([{ id: alert?.id }]);
 });
 
-test("a loss is sent once, with a signature, and again if sending failed", async () => {
+test("a lost-lease alert is signed, retried if delivery fails, and not sent again after it succeeds", async () => {
   const { context, record } = lockApp(service.options());
   const alerts = alertsTo("signed");
   const now = Date.now();
@@ -197,7 +197,7 @@ test("requests to /healthz trigger alerts, and names are escaped for Slack", asy
   );
 }, 30_000);
 
-test("a host name with an address inside the network is refused, and nothing is sent", async () => {
+test("no webhook is sent if its hostname resolves to a private network address", async () => {
   const reported: string[] = [];
   const onEvent = ({ type }: { type: string }) => void reported.push(type);
   const { context, record } = lockApp({ ...service.options(), onEvent });
@@ -214,7 +214,7 @@ test("a host name with an address inside the network is refused, and nothing is 
   expect(reported).toContain("trouble");
 });
 
-test("Slack gets at most 50 blocks, which is its limit, and every text", async () => {
+test("a Slack message includes all 60 alerts without exceeding Slack's limit of 50 blocks", async () => {
   const alerts = Array.from({ length: 60 }, (_, i) => ({ text: `job ${i} has failed.`, url: dashboardUrl }));
   const { body } = await messageFor({ url: "", kind: "slack" }, { alerts, resolved: [] }, "id", now);
   const { blocks } = JSON.parse(body) as { blocks: { text?: { text: string } }[] };
@@ -223,14 +223,14 @@ test("Slack gets at most 50 blocks, which is its limit, and every text", async (
   for (const { text } of alerts) expect(shown).toContain(text);
 });
 
-test("no name makes a text longer than Slack accepts, which would refuse the whole message", async () => {
+test("a maximum-length lock name does not push a Slack block over the 3,000-character limit", async () => {
   const { alerts } = findChanges(NOTHING, seen({ locks: [lockHeld("請".repeat(512), 3_600_000)] }), options);
   const { body } = await messageFor({ url: "", kind: "slack" }, { alerts, resolved: [] }, "id", now);
   const [section, context] = JSON.parse(body).blocks;
   for (const { text } of [section.text, ...context.elements]) expect(text.length).toBeLessThanOrEqual(3000);
 });
 
-test("if the check of one tenant fails, the others still get their alerts", async () => {
+test("other tenants still get their alerts if the check for one tenant fails", async () => {
   const options = service.options();
   const reported: unknown[] = [];
   const onEvent = (event: ServiceEvent) => void (event.type === "trouble" && reported.push(event.tenant));

@@ -49,20 +49,20 @@ const options = (url: string, more: Partial<AlertsOptions> = {}): AlertsOptions 
   ...more,
 });
 
-describe("addresses of webhooks", () => {
-  test.each(INSIDE)("%s is inside the network, and refused unless allowed", (host) => {
+describe("webhook URL validation", () => {
+  test.each(INSIDE)("rejects the private host %s unless allowInside is set", (host) => {
     expect(isInside(new URL(`https://${host}/`).hostname)).toBe(true);
     expect(() => checkAlerts(options(`https://${host}/`))).toThrow(/webhook 1 has a private network address/);
     expect(() => checkAlerts(options(`http://${host}/`, { allowInside: true }))).not.toThrow();
   });
-  test.each(OUTSIDE)("%s is outside the network", (host) => {
+  test.each(OUTSIDE)("accepts the public host %s over HTTPS only", (host) => {
     expect(isInside(new URL(`https://${host}/`).hostname)).toBe(false);
     expect(() => checkAlerts(options(`https://${host}/`))).not.toThrow();
     expect(() => checkAlerts(options(`http://${host}/`))).toThrow(/https/);
   });
 });
 
-test("invalid settings are refused, and the error contains no URL", () => {
+test("invalid alert settings throw an error that does not reveal the webhook URL", () => {
   const secret = "https://hooks.slack.com/services/T0/B0/very-secret";
   const wrong: [Partial<AlertsOptions>, RegExp][] = [
     [{ webhooks: [] }, /webhooks must be a list/],
@@ -93,24 +93,24 @@ const BYTES = "thirty-two bytes as random bytes";
 const encoded = btoa(BYTES);
 
 test.each([
-  ["whsec_ and base64", `whsec_${encoded}`, `whsec_${encoded}`],
-  ["base64 alone", encoded, encoded],
-  ["a text in hex", "0123456789abcdef0123456789abcdef", "0123456789abcdef0123456789abcdef"],
+  ["base64 with a whsec_ prefix", `whsec_${encoded}`, `whsec_${encoded}`],
+  ["base64 without a prefix", encoded, encoded],
+  ["a hex string", "0123456789abcdef0123456789abcdef", "0123456789abcdef0123456789abcdef"],
   [
-    "another text, of which the receiver has the base64",
+    "plain text that the receiver has base64-encoded",
     "a secret, as it was before!",
     btoa("a secret, as it was before!"),
   ],
-])("the receiver verifies with %s", async (_, secret, theirs) => {
+])("a Standard Webhooks receiver can verify the signature if the secret is %s", async (_, secret, theirs) => {
   expect(verifies(theirs, "id.1.{}", await signatures(secret, "id.1.{}"))).toBe(true);
 });
 
-test("a receiver that takes the text as the key still verifies", async () => {
+test("a receiver that uses the raw secret as the HMAC key can verify the signature", async () => {
   const secret = "0123456789abcdef0123456789abcdef";
   const raw = `v1,${createHmac("sha256", secret).update("x").digest("base64")}`;
   expect((await signatures(secret, "x")).split(" ")[0]).toBe(raw);
 });
 
-test("whsec_ without base64 has no key", async () => {
+test("no signature is produced if a whsec_ secret is not valid base64", async () => {
   expect(await signatures("whsec_this is no base64 at all!", "x")).toBe("");
 });

@@ -18,7 +18,7 @@ function reported() {
   return { app, get, post, events, requests };
 }
 
-test("each request has one event with its route, caller, status and duration", async () => {
+test("each request emits one event with its route, caller, status, and duration", async () => {
   const { post, get, requests } = reported();
   const traceparent = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
   await post("/v1/locks/invoice%3A42/acquire", { waitMs: 0 }, { traceparent });
@@ -46,7 +46,7 @@ test("each request has one event with its route, caller, status and duration", a
   expect(healthy?.principal).toBeUndefined();
 });
 
-test("a client that disconnects while it sends its body is no failure of the service", async () => {
+test("a client disconnect during upload is reported as status 499, not as a service failure", async () => {
   const { app, events } = reported();
   const client = new AbortController();
   const body = new ReadableStream({
@@ -60,7 +60,7 @@ test("a client that disconnects while it sends its body is no failure of the ser
   expect(events).toMatchObject([{ type: "request", status: 499 }]);
 });
 
-test("the history has the events of locks, and neither it nor other events contain secrets", async () => {
+test("lock events are recorded in the history, and neither the history nor onEvent exposes secrets", async () => {
   const { app, get, post, events } = reported();
   const attemptId = "attempt-0123456789abcdef";
   const { lease } = (await post("/v1/locks/a/acquire", { attemptId, ttlMs: 60_000 })).json;
@@ -85,7 +85,7 @@ test("the history has the events of locks, and neither it nor other events conta
   }
 });
 
-test("a grant by wake-up is in the history after its holder's first request, with the waiting time that it reports", async () => {
+test("a lock granted to a queued waiter is recorded on the waiter's next request, with its waitedMs", async () => {
   const { get, post } = reported();
   const { lease } = (await post("/v1/locks/w/acquire", { waitMs: 0 })).json;
   const claim = { attemptId: "attempt-that-waits-by-itself", owner: "owner-that-waits-by-itself" };
@@ -107,7 +107,7 @@ test("a grant by wake-up is in the history after its holder's first request, wit
   expect(events[4]).toMatchObject({ holder: events[1]?.holder, heldMs: expect.any(Number) });
 });
 
-test("a failed request has one line in the log, with its reason and a readable time", async () => {
+test("jsonLogs writes one line for each failed request, with the reason and an ISO timestamp", async () => {
   const lines: string[] = [];
   const onEvent = jsonLogs((line) => void lines.push(line));
   const app: Hono = lockService({ ...service.options(), onEvent });
@@ -138,7 +138,7 @@ test("jsonLogs writes one line for a request that's rejected during shutdown", a
   expect(lines).not.toContainEqual(expect.objectContaining({ type: "trouble" }));
 });
 
-test("jsonLogs writes failures as errors", () => {
+test("jsonLogs writes service failures to console.error", () => {
   const error = vi.spyOn(console, "error").mockImplementation(() => {});
   jsonLogs()({ type: "trouble", at: 1, during: "recording" });
   expect(error.mock.calls).toEqual([
@@ -149,17 +149,17 @@ test("jsonLogs writes failures as errors", () => {
 const IDS = "4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7";
 
 test.each([
-  ["version 00", `00-${IDS}-01`, `00-${IDS}-01`],
-  ["a later version", `01-${IDS}-03`, `01-${IDS}-03`],
-  ["a later version with more fields", `cc-${IDS}-01-what-the-future-will-be`, `cc-${IDS}-01`],
-  ["a later version with an invalid suffix", `cc-${IDS}-01.more`, undefined],
-  ["version 00 with more fields", `00-${IDS}-01-more`, undefined],
-  ["the invalid version ff", `ff-${IDS}-01`, undefined],
-  ["no trace", `00-${"0".repeat(32)}-00f067aa0ba902b7-01`, undefined],
-  ["no span", `00-4bf92f3577b34da6a3ce929d0e0e4736-${"0".repeat(16)}-01`, undefined],
-  ["capitals", `00-${IDS.toUpperCase()}-01`, undefined],
-  ["two headers", `00-${IDS}-01, 00-${IDS}-01`, undefined],
-  ["no header", undefined, undefined],
-])("traceparent: %s", (_, header, known) => {
+  ["accepts version 00", `00-${IDS}-01`, `00-${IDS}-01`],
+  ["accepts a later version", `01-${IDS}-03`, `01-${IDS}-03`],
+  ["drops the extra fields of a later version", `cc-${IDS}-01-what-the-future-will-be`, `cc-${IDS}-01`],
+  ["rejects a later version with an invalid suffix", `cc-${IDS}-01.more`, undefined],
+  ["rejects version 00 with extra fields", `00-${IDS}-01-more`, undefined],
+  ["rejects the invalid version ff", `ff-${IDS}-01`, undefined],
+  ["rejects an all-zero trace ID", `00-${"0".repeat(32)}-00f067aa0ba902b7-01`, undefined],
+  ["rejects an all-zero span ID", `00-4bf92f3577b34da6a3ce929d0e0e4736-${"0".repeat(16)}-01`, undefined],
+  ["rejects uppercase hex digits", `00-${IDS.toUpperCase()}-01`, undefined],
+  ["rejects two comma-separated headers", `00-${IDS}-01, 00-${IDS}-01`, undefined],
+  ["returns undefined if there is no header", undefined, undefined],
+])("parseTraceparent %s", (_, header, known) => {
   expect(parseTraceparent(header)).toBe(known);
 });

@@ -32,7 +32,7 @@ const recording =
   (...events: Recorded[]) =>
     app.record(events);
 
-test("the expiry of a crashed holder's lease is in history, overview, counters and onEvent, before the next grant", async () => {
+test("a crashed holder's expiry is listed before the next acquire, and reaches the overview, metrics, and onEvent", async () => {
   const reported: string[] = [];
   const app = lockApp({
     ...service.options(),
@@ -68,7 +68,7 @@ test("an extended lease is not reported as expired", async () => {
   expect(await expiredCount(app)).toBe(0);
 });
 
-test("an expiry that the holder reports as well is counted once", async () => {
+test("a lease expiry is counted once even if the holder also reports it", async () => {
   const app = lockApp(service.options());
   const record = recording(app);
   await record(over("frozen", "of-the-frozen"));
@@ -79,7 +79,7 @@ test("an expiry that the holder reports as well is counted once", async () => {
   expect(await expiredCount(app)).toBe(1);
 });
 
-test("released and broken leases have not expired, and concurrent checks find each expiry once", async () => {
+test("concurrent checks record each lease expiry once, and skip released and force-released leases", async () => {
   vi.useFakeTimers({ toFake: ["Date"] });
   onTestFinished(() => void vi.useRealTimers());
   const app = lockApp(service.options());
@@ -100,7 +100,7 @@ test("released and broken leases have not expired, and concurrent checks find ea
   expect(await expiredCount(app)).toBe(1);
 });
 
-test("a lease whose release is recorded is no loss, however late and in whatever order the events are read", async () => {
+test("a released lease is not counted as expired, even if its events are read late or out of order", async () => {
   const app = lockApp(service.options());
   const record = recording(app);
   const released = (attempt: string): Recorded => ({ type: "released", name: `n-${attempt}`, attempt });
@@ -119,7 +119,7 @@ test("a lease whose release is recorded is no loss, however late and in whatever
   await vi.waitFor(async () => expect(await expiredCount(app)).toBe(1), SOON);
 }, 60_000);
 
-test("an expiry that is found later is listed between its own grant and the next one", async () => {
+test("a lease expiry that is detected late is dated at the time the next holder acquired the lock", async () => {
   const app = lockApp(service.options());
   const record = recording(app);
   const now = Date.now();
@@ -132,7 +132,7 @@ test("an expiry that is found later is listed between its own grant and the next
   expect(events.find(({ type }) => type === "expired")).toMatchObject({ at: now - 7000 });
 });
 
-test("the expiry of each crashed holder of a semaphore is found, and active holders are not affected", async () => {
+test("an expiry is recorded for each crashed semaphore holder, but not for active holders", async () => {
   const app = lockApp(service.options());
   const lease = await app.acquire("pool", { kind: "semaphore", permits: 3, ttlMs: 600_000 });
   const permit = { kind: "semaphore", mode: "shared" } as const;
@@ -143,7 +143,7 @@ test("the expiry of each crashed holder of a semaphore is found, and active hold
   expect(events.filter(({ holder }) => holder === held).map(({ type }) => type)).toEqual(["acquired"]);
 });
 
-test("with 150 holders, those that extended their leases have not expired, and breaking one is an event", async () => {
+test("a semaphore with 150 holders records no expiry for extended leases, and records a force-release", async () => {
   const options = service.options();
   const attempts = Array.from({ length: 150 }, (_, i) => `attempt-${i}`);
   const { acquire } = lockApp({ ...options, history: false });
@@ -158,7 +158,7 @@ test("with 150 holders, those that extended their leases have not expired, and b
   expect((await history(app, "pool")).at(-1)).toMatchObject({ type: "broken", holder });
 });
 
-test("breaking or stealing a free lock adds no event; for a held lock, its holder's lease is broken", async () => {
+test("force-releasing or stealing a lock records a `broken` event only if the lock was held", async () => {
   const app = lockApp(service.options());
   const audited = async () =>
     (await app.call<{ entries: AuditEntry[] }>("GET", "/v1/audit")).entries.map(({ action }) => action);

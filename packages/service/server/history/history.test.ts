@@ -12,8 +12,8 @@ const service = testService();
 const history = async (app: LockApp, query = "", headers = {}) =>
   (await app.call<HistoryBody>("GET", `/v1/history${query}`, undefined, headers)).events;
 
-describe("recorded events", () => {
-  test("are in order, with actors and durations, and without secrets", async () => {
+describe("lock event recording", () => {
+  test("stores events in order with actors and durations, and hashes attempt IDs", async () => {
     const app = lockApp(service.options());
     const now = Date.now();
     await app.record([
@@ -41,14 +41,14 @@ describe("recorded events", () => {
     expect(JSON.stringify(events)).not.toContain("attempt-of-a");
   });
 
-  test("omit the grant of a repeated acquire, which returns its first lease", async () => {
+  test("records no second event if a repeated acquire returns the existing lease", async () => {
     const app = lockApp(service.options());
     await app.record([{ type: "acquired", name: "a", fence: fenceAt(Date.now() - 10_000) }]);
     await app.record([{ type: "acquired", name: "a", fence: fenceAt(Date.now()), waitedMs: 0 }]);
     expect(await history(app)).toHaveLength(1);
   });
 
-  test("have the true end of an expired lease, and no duration for an invented fencing token", async () => {
+  test("computes heldMs from an expired lease's expiresAt, and omits it for a bogus fencing token", async () => {
     const app = lockApp(service.options());
     const now = Date.now();
     await app.record([
@@ -61,7 +61,7 @@ describe("recorded events", () => {
     expect(events.find(({ type }) => type === "lost")).not.toHaveProperty("heldMs");
   });
 
-  test("are limited in number and time, and need one request", async () => {
+  test("writes each batch in one request, and limits the history by event count and age", async () => {
     const options = { ...service.options(), history: { events: 100, keepMs: 60_000 } };
     const app = lockApp(options);
     await service.gateway.meter.reset();
@@ -82,7 +82,7 @@ describe("recorded events", () => {
     expect((await history(app)).at(-1)?.name).toBe("n39-24");
   });
 
-  test("are not stored with history: false, but sent to onEvent", async () => {
+  test("sends events to onEvent without storing them if history is false", async () => {
     const reported: ServiceEvent[] = [];
     const app = lockApp({
       ...service.options(),
@@ -96,7 +96,7 @@ describe("recorded events", () => {
     expect(await history(app)).toEqual([]);
   });
 
-  test("cause no failure if the database fails: onEvent gets them, and its own errors are ignored", async () => {
+  test("does not throw if the database or onEvent fails, and still passes events to onEvent", async () => {
     const reported: ServiceEvent[] = [];
     const app = lockApp({
       ...service.options(),
@@ -117,7 +117,7 @@ describe("recorded events", () => {
 });
 
 describe("GET /v1/history", () => {
-  test("returns the latest matching events that the key may see", async () => {
+  test("returns the latest matching events that the API key is allowed to read", async () => {
     const app = lockApp(service.options());
     const names = ["orders/1", "orders/2", "invoices/1", "orders/1", "secret/1"];
     for (const name of names) await app.record([{ type: "queued", name }]);
@@ -135,7 +135,7 @@ describe("GET /v1/history", () => {
     expect(await seen("", { "holdfast-tenant": "acme" })).toEqual([]);
   });
 
-  test("finds old events among many others, and each once for a key with overlapping prefixes", async () => {
+  test("finds an old event among many newer ones, without duplicates if the API key's prefixes overlap", async () => {
     const app = lockApp(service.options());
     await app.record([{ type: "queued", name: "rare" }]);
     for (let i = 0; i < 5; i++)
@@ -146,7 +146,7 @@ describe("GET /v1/history", () => {
 });
 
 describe("GET /v1/overview", () => {
-  test("returns grants, contention, losses and waiting times per minute", async () => {
+  test("returns acquisitions, contention, lost leases, and wait times per minute", async () => {
     const app = lockApp(service.options());
     const grant = (waitedMs: number) => ({
       type: "acquired" as const,
@@ -174,7 +174,7 @@ describe("GET /v1/overview", () => {
     expect(minutes[0]).not.toHaveProperty("waitP50Ms");
   });
 
-  test("reports if the history does not go back that far", async () => {
+  test("returns complete: false if the history does not cover the requested period", async () => {
     const app = lockApp({ ...service.options(), history: { events: 100, keepMs: 600_000 } });
     expect(await app.call<OverviewBody>("GET", "/v1/overview?minutes=11")).toMatchObject({ complete: false });
     expect(await app.call<OverviewBody>("GET", "/v1/overview?minutes=10")).toMatchObject({ complete: true });
@@ -187,7 +187,7 @@ describe("GET /v1/overview", () => {
   });
 });
 
-test("a lock that is used rarely keeps its latest events, however busy the others are", async () => {
+test("a rarely used lock keeps its latest events after busy locks fill the shared history", async () => {
   const options = { ...service.options(), history: { events: 100 } };
   const app = lockApp(options);
   const used = (name: string, attempt: string): Recorded[] => [
@@ -211,7 +211,7 @@ test("a lock that is used rarely keeps its latest events, however busy the other
 
 const MANY = 60;
 
-test("events that arrive during a write go into the next one, and none is missing", async () => {
+test("events from concurrent requests are written in batches, and none are lost", async () => {
   const app = lockApp(service.options());
   await app.acquire("first", {});
   service.gateway.faults.latency({ requestMs: 25, replyMs: 25 });
@@ -226,7 +226,7 @@ test("events that arrive during a write go into the next one, and none is missin
   expect(requests - before.requests).toBeLessThan(MANY * 1.6);
 });
 
-test("what did build-3 hold, and what does it hold now?", async () => {
+test("the holder filter finds a holder's past events and current locks", async () => {
   const app = lockApp(service.options());
   const use = async (name: string, host: string) => {
     const { owner, fence } = await app.acquire(name, { metadata: { host, pid: 1 } });
@@ -249,13 +249,13 @@ test("what did build-3 hold, and what does it hold now?", async () => {
   expect(await names("holder=operator&contains=o")).toEqual(["other"]);
 });
 
-test("names match by whole words, and special characters have no meaning", () => {
+test("holderFilter matches whole words and treats regex characters literally", () => {
   expect(holderFilter("a.b*")(undefined, ["a.b*", undefined])).toBe(true);
   expect(holderFilter("a.b")(undefined, ["axb"])).toBe(false);
   expect(holderFilter("bäcker")(undefined, ["bäckerei"])).toBe(false);
 });
 
-test("who acquired a lease is known by the hash of its attempt", async () => {
+test("readActors finds who acquired a lease by the hash of its attempt ID", async () => {
   const app = lockApp(service.options());
   const lease = { fence: fenceAt(Date.now()), expiresAt: Date.now() + 30_000 };
   await app.record([{ type: "acquired", name: "a", attempt: "attempt-1", waitedMs: 1, ...lease }]);

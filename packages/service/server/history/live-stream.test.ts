@@ -57,7 +57,7 @@ const queued = (name: string) => ({ type: "queued" as const, name });
 const subscribers = async ({ namespace }: TestOptions) =>
   ((await service.gateway.command("PUBSUB", "NUMSUB", `${namespace}:svc:events`)) as unknown[])[1];
 
-test("sends events from the start of the stream on, with increasing ids", async () => {
+test("GET /v1/events streams only events recorded after the client connects, in order and with IDs", async () => {
   const options = service.options();
   const app = lockApp(options);
   await app.record([queued("before")]);
@@ -71,7 +71,7 @@ test("sends events from the start of the stream on, with increasing ids", async 
   await vi.waitFor(async () => expect(Number(await subscribers(options))).toBe(0), SOON);
 });
 
-test("continues after Last-Event-ID without gaps or repetitions, while new events arrive", async () => {
+test("the event stream resumes after Last-Event-ID without gaps or duplicates while new events arrive", async () => {
   const options = service.options();
   const app = lockApp(options);
   const writing = (async () => {
@@ -96,7 +96,7 @@ test("continues after Last-Event-ID without gaps or repetitions, while new event
   expect(seen).toEqual(Array.from({ length: 60 }, (_, i) => `n${i}`));
 });
 
-test("sends an event `gap` if the history does not go back to Last-Event-ID", async () => {
+test("the event stream sends a `gap` event if the history does not go back to Last-Event-ID", async () => {
   const app = lockApp(service.options());
   await app.record([queued("a")]);
   const client = await listen(app, "", { "last-event-id": "1-0" });
@@ -106,7 +106,7 @@ test("sends an event `gap` if the history does not go back to Last-Event-ID", as
   expect((await app.app.request("/v1/events", { headers })).status).toBe(422);
 });
 
-test("sends only matching events that the key may see", async () => {
+test("the event stream sends only matching events that the API key is allowed to read", async () => {
   const app = lockApp(service.options());
   const one = await listen(app, "?name=orders/1");
   const many = await listen(app, "?prefix=orders/");
@@ -123,7 +123,7 @@ test("sends only matching events that the key may see", async () => {
   await Promise.all([one, many, limited, other].map((client) => client.leave()));
 });
 
-test("ends when the database's stream ends, and returns 503 without one", async () => {
+test("GET /v1/events closes if the database subscription drops, and returns 503 if subscribing fails", async () => {
   const app = lockApp(service.options());
   const client = await listen(app);
   service.gateway.faults.inject({ action: "cut-stream" });
@@ -151,7 +151,7 @@ function followed(
   });
 }
 
-test("ends after its last read with the id to resume from, also if no event was wanted", async () => {
+test("the event stream closes after maxReads with an ID to resume from, even if no event matched", async () => {
   const options = service.options();
   const key = `${options.namespace}:svc:events`;
   const id = await service.gateway.command("XADD", key, "*", "e", JSON.stringify(queued("other")));
@@ -163,7 +163,7 @@ test("ends after its last read with the id to resume from, also if no event was 
   expect((await service.gateway.meter.read()).requests).toBeLessThanOrEqual(5 + 2);
 });
 
-test("ends when the history can no longer be read, and reports that to onEvent", async () => {
+test("the event stream closes and reports to onEvent if reading the history fails", async () => {
   const reported: string[] = [];
   const onEvent = (event: ServiceEvent) => void (event.type === "trouble" && reported.push(event.during));
   const app = lockApp({ ...service.options(), onEvent });
@@ -178,7 +178,7 @@ test("ends when the history can no longer be read, and reports that to onEvent",
 
 const isRead = ({ commands }: FaultRequest) => commands[0]?.[0]?.toUpperCase() === "XRANGE";
 
-test("sends comments at intervals, reads the history with each, and ends with the request", async () => {
+test("the event stream polls the history with each keep-alive, and closes when the request is aborted", async () => {
   const options = service.options();
   const request = new AbortController();
   const client = listener(await followed(options, { keepAliveMs: 20, paceMs: 1 }, request));
@@ -197,7 +197,7 @@ test("sends comments at intervals, reads the history with each, and ends with th
   await vi.waitFor(async () => expect(Number(await subscribers(options))).toBe(0), SOON);
 });
 
-test("buffers at most one batch for a client that does not read, and disconnects it after a while", async () => {
+test("the event stream stops buffering for a client that does not read, and disconnects it after unreadMs", async () => {
   const options = service.options();
   const app = lockApp(options);
   const body = await followed(options, { paceMs: 1, unreadMs: 300 });
@@ -212,7 +212,7 @@ test("buffers at most one batch for a client that does not read, and disconnects
   expect(client.names().length).toBeLessThanOrEqual(1000);
 });
 
-test("ends after its lifetime, so that a revoked key gets no more events", async () => {
+test("the event stream closes after lifetimeMs", async () => {
   const client = listener(await followed(service.options(), { lifetimeMs: 30 }));
   await client.ended;
 });
@@ -231,14 +231,14 @@ async function commandsFor(many: number): Promise<number> {
   return commands;
 }
 
-test("five hundred followers cost the database as much as one", async () => {
+test("500 event stream clients use about as many database commands as one", async () => {
   const one = await commandsFor(1);
   const many = await commandsFor(500);
   // The number of reads depends on timing, but not on the number of followers.
   expect(many).toBeLessThanOrEqual(one + 15);
 }, 60_000);
 
-test("when the subscribed follower leaves, another one subscribes, and none misses an event", async () => {
+test("if the client holding the shared subscription leaves, another takes over and no event is missed", async () => {
   const app = lockApp(service.options());
   const [first, second, third] = [await listen(app), await listen(app), await listen(app)];
   await app.record([queued("a")]);
@@ -257,7 +257,7 @@ test("when the subscribed follower leaves, another one subscribes, and none miss
   await Promise.all([second.leave(), third.leave()]);
 });
 
-test("a follower with late timers does not subscribe twice, and its successor keeps its place when it leaves", async () => {
+test("a stalled feed listener does not subscribe twice, and its exit does not remove its replacement", async () => {
   const options = service.options();
   const feed = new Feed(getService(options), `${options.namespace}:svc:events`);
   const [late, next] = [new AbortController(), new AbortController()];

@@ -39,7 +39,7 @@ test.each<[Scope[], boolean]>([
   [["locks:take-over"], false],
   [["locks:acquire"], true],
   [["locks:admin"], true],
-])("locks:read with %j gets a stored response: %s", async (scopes, isAllowed) => {
+])("an API key with locks:read plus %j can read a stored HTTP response: %s", async (scopes, isAllowed) => {
   const { key, send, keyWith } = await shop(answer);
   await send();
   const caller = await keyWith("locks:read", ...scopes);
@@ -54,7 +54,7 @@ test.each<[Scope[], boolean]>([
   );
 });
 
-test("a reader gets no response from the copy that a correction leaves, from a forgotten key or from another route", async () => {
+test("locks:read cannot read a stored response through a superseded copy, a forgotten key, or other routes", async () => {
   const { app, key, once, send, keyWith } = await shop(() => answer(422));
   await send("wrong");
   const { result } = (await once.peek(key)) as { result: { fingerprint: string } };
@@ -74,7 +74,7 @@ test("a reader gets no response from the copy that a correction leaves, from a f
   expect(await read(key)).not.toContain(PRIVATE);
 });
 
-test("results of once stay readable, also under a key that looks like a request's", async () => {
+test("locks:read can read once() results, even under a key that looks like an idempotent request's key", async () => {
   const { key, once, keyWith } = await shop(answer);
   const reader = await keyWith("locks:read");
   const explain = (name: string) => explainKey(reader, name, { withResult: true });
@@ -93,16 +93,16 @@ function fail(): never {
 }
 
 test.each([
-  ["a success", () => answer(201), "remembered"],
-  ["a 500", () => answer(500), "remembered"],
-  ["an error", fail, "interrupted"],
-  ["a large response", () => new Response("x".repeat(2000)), "remembered"],
+  ["returns 201", () => answer(201), "remembered"],
+  ["returns 500", () => answer(500), "remembered"],
+  ["throws", fail, "interrupted"],
+  ["returns a response too large to store", () => new Response("x".repeat(2000)), "remembered"],
   [
-    "a stream",
+    "returns an event stream",
     () => new Response("data: 1\n\n", { headers: { "content-type": "text/event-stream" } }),
     "remembered",
   ],
-])("after %s, an operator is told the status that a retry gets", async (_, handler, state) => {
+])("explainKey reports the status that a retry will get if the handler %s", async (_, handler, state) => {
   const { key, send, keyWith, database } = await shop(handler);
   await send().then(
     (response) => response.text(),
@@ -120,7 +120,7 @@ test.each([
   }
 });
 
-test("a compressed body is shown as text", async () => {
+test("explainKey shows a gzip-compressed response body as text", async () => {
   const headers = { "content-encoding": "gzip" };
   const { key, send, database } = await shop(
     () => new Response(new Uint8Array(gzipSync(PRIVATE)), { headers }),
@@ -129,7 +129,7 @@ test("a compressed body is shown as text", async () => {
   expect((await explainKey(database, key, { withResult: true }))?.readable?.body).toBe(PRIVATE);
 });
 
-test("a request that has crashed is explained before its first retry", async () => {
+test("explainKey reports a crashed request as interrupted before it has been retried", async () => {
   const { key, send, database } = await shop(answer);
   await send();
   const look: CronCommands["look"] = async (ask, options) => {

@@ -12,7 +12,7 @@ import { lockApp, testService } from "../test-service.ts";
 
 const service = testService();
 
-test("an occurrence without attempts left runs again with its next delivery, and one that succeeded does not", async () => {
+test("POST /v1/jobs/{job}/again reopens an occurrence that ran out of attempts, but not one that succeeded", async () => {
   const options = service.options();
   const app = lockApp(options);
   const cron = createCron({ store: restStore(options.redis), namespace: options.namespace });
@@ -48,7 +48,7 @@ test("an occurrence without attempts left runs again with its next delivery, and
 
 const HOUR = 3_600_000;
 
-test("a job's state, its error and the times without a delivery are the same in each answer", async () => {
+test("the job history lists missed runs, and agrees with /v1/jobs and /v1/stuck on state and error", async () => {
   const options = service.options();
   const app = lockApp(options);
   const cron = createCron({ store: restStore(options.redis), namespace: options.namespace });

@@ -24,7 +24,7 @@ const own = (more: object = {}) => ({
   ...more,
 });
 
-test("without a wait, an acquire returns the lease or the reason with one request to the store", async () => {
+test("an acquire with waitMs: 0 returns a lease or 409 `held` without polling the store", async () => {
   const { name, path } = newLock();
   await look(path);
   const before = await service.gateway.meter.read();
@@ -45,7 +45,7 @@ test("without a wait, an acquire returns the lease or the reason with one reques
   expect((await service.gateway.meter.read()).requests - before.requests).toBeLessThanOrEqual(3);
 });
 
-test("a repeated request that finds a grant from the queue gets the full lease time", async () => {
+test("a repeated acquire gets the full TTL if the lock was granted while it was queued", async () => {
   const { path } = newLock();
   const first = (await post(`${path}/acquire`, { waitMs: 0 })).json.lease;
   const ask = own();
@@ -56,7 +56,7 @@ test("a repeated request that finds a grant from the queue gets the full lease t
   expect(lease).toMatchObject({ owner: ask.owner, remainingMs: 20_000 });
 });
 
-test("a repeated request that may wait gets the whole lease again, which the service does not renew by itself", async () => {
+test("repeating an acquire with waitMs resets the lease's TTL, and the service does not keep renewing it", async () => {
   const { path } = newLock();
   const body = { attemptId: newToken(), waitMs: 1000, ttlMs: 1500 };
   const first = (await post(`${path}/acquire`, body)).json.lease;
@@ -69,7 +69,7 @@ test("a repeated request that may wait gets the whole lease again, which the ser
   expect(holders[0].expiresAt).toBeLessThan(lease.expiresAt + 200);
 });
 
-test("wake-ups fail with a problem if the database is down or the latch is not allowed", async () => {
+test("POST /v1/wake-ups returns 503 if the database is down, and 422 for an invalid latch channel", async () => {
   service.gateway.faults.inject({ action: "status", status: 503, times: 100 });
   const channel = `wake:${"d".repeat(22)}`;
   expectProblem(await post("/v1/wake-ups", { channel }), 503, "unavailable");
@@ -86,7 +86,7 @@ async function listen(channel: string, signal?: AbortSignal) {
   return { body: response.body as ReadableStream<Uint8Array>, subscribers };
 }
 
-test("a stream without messages sends a comment every 15 s, and has no subscription once its client has left", async () => {
+test("an idle wake-up stream sends a keep-alive every 15 s, and unsubscribes when the client disconnects", async () => {
   vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
   onTestFinished(() => void vi.useRealTimers());
   const { body, subscribers } = await listen(`wake:${"s".repeat(22)}`);
@@ -100,7 +100,7 @@ test("a stream without messages sends a comment every 15 s, and has no subscript
     await vi.waitFor(async () => expect(await count()).toContain(0), SOON);
 });
 
-test("inQueue and withdraw need both attemptId and owner, and the header must agree", async () => {
+test("inQueue and withdraw require attemptId and owner, and Idempotency-Key must match attemptId", async () => {
   const acquire = `${newLock().path}/acquire`;
   const wrong = async (...request: Parameters<typeof post>) =>
     (await post(...request)).json.errors.map(({ field }: { field: string }) => field);
@@ -113,7 +113,7 @@ test("inQueue and withdraw need both attemptId and owner, and the header must ag
   expect(await wrong("/v1/leases/withdraw", { names: ["a"], attemptId })).toEqual(["owner"]);
 });
 
-test("after waitMs a waiter gets its position, and a long queue refuses it", async () => {
+test("an acquire returns its queue position on timeout, and `queue-full` if maxWaiters is reached", async () => {
   const { path } = newLock();
   await post(`${path}/acquire`, { waitMs: 0 });
   const recordEnd = await post(`${path}/acquire`, { waitMs: 100 });
@@ -124,7 +124,7 @@ test("after waitMs a waiter gets its position, and a long queue refuses it", asy
     expectProblem(await post(`${path}/acquire`, { ...more, maxWaiters: 1 }), 409, "queue-full");
 });
 
-test("a wait that is shorter than the store's response time ends as held, not as unavailable", async () => {
+test("acquiring a held lock returns `held`, not `unavailable`, if waitMs is below the store's latency", async () => {
   const [free, held] = [newLock(), newLock()];
   await post(`${held.path}/acquire`, { waitMs: 0 });
   service.gateway.faults.latency({ requestMs: 15, replyMs: 15 });
@@ -138,7 +138,7 @@ test("a wait that is shorter than the store's response time ends as held, not as
   service.gateway.faults.clear();
 });
 
-test("a lease that expired before the response is not reported as an ended attempt", async () => {
+test("an acquire returns `unavailable`, not `attempt-ended`, if its lease expires before the store replies", async () => {
   // Load the scripts first, since a script's first request is sent twice.
   await post(`${newLock().path}/acquire`, { waitMs: 0 });
   await post("/v1/leases/acquire", { names: [newLock().name, newLock().name], waitMs: 0 });

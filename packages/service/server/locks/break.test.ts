@@ -5,7 +5,7 @@ import { lockApp, testService } from "../test-service.ts";
 
 const service = testService();
 
-test("with the fencing token that was shown, the next holder keeps the lock", async () => {
+test("a force-release with a fencing token ends only that lease, not the next holder's", async () => {
   const app = lockApp(service.options());
   const shown = await app.acquire("a", { metadata: { host: "build-1" } });
   await app.call("POST", "/v1/locks/a/release", { owner: shown.owner });
@@ -31,7 +31,7 @@ test("with the fencing token that was shown, the next holder keeps the lock", as
   ]);
 });
 
-test("one holder of a semaphore can be released, or all, and each event names its holder", async () => {
+test("a force-release can end one or all leases of a semaphore, and each event names the holder", async () => {
   const app = lockApp(service.options());
   for (const host of ["build-1", "build-2", "build-3"])
     await app.acquire("pool", {

@@ -24,8 +24,8 @@ const post = (path: string, body: object) => complete(service.app, "POST", path,
 const inspect = async (path: string) => (await service.call("GET", path)).json;
 const ttlMs = 600_000;
 
-describe.each([0, 500])("with waitMs %i", (waitMs) => {
-  test("a lease that was granted is released", async () => {
+describe.each([0, 500])("cleanup after the database's reply to an acquire is lost (waitMs: %i)", (waitMs) => {
+  test("releases the lock that was acquired", async () => {
     const { name, path } = newLock();
     await post(`${newLock().path}/acquire`, { waitMs }); // Loads the script.
     loseReplies(name);
@@ -36,7 +36,7 @@ describe.each([0, 500])("with waitMs %i", (waitMs) => {
     });
   });
 
-  test("all names of a lease are released", async () => {
+  test("releases every lock of a multi-lock acquire", async () => {
     const locks = [newLock(), newLock()];
     const names = locks.map(({ name }) => name);
     await post("/v1/leases/acquire", { names: [newLock().name, newLock().name], waitMs });
@@ -50,7 +50,7 @@ describe.each([0, 500])("with waitMs %i", (waitMs) => {
   });
 });
 
-test("a queue entry is removed, and the holder keeps its lease", async () => {
+test("cleanup after a lost acquire reply removes the queue entry and leaves the holder's lease intact", async () => {
   const { name, path } = newLock();
   const { lease } = (await post(`${path}/acquire`, { waitMs: 0, ttlMs })).json;
   loseReplies(name);

@@ -17,14 +17,14 @@ async function startWith(names: readonly string[]) {
 
 const namesIn = ({ locks }: LockPageBody) => locks.map(({ name }) => name);
 
-test("a page in the order of names skips no lock if those of earlier pages have ended", async () => {
+test("paging by name skips no locks if locks on earlier pages are released", async () => {
   const { leases, list } = await startWith(["a", "b", "c", "d"]);
   const { cursor } = await list("sort=name&limit=2");
   for (const lease of leases.slice(0, 2)) await lease.release();
   expect(namesIn(await list(`sort=name&limit=2&cursor=${cursor}`))).toEqual(["c", "d"]);
 });
 
-test("any name can end a page", async () => {
+test("paging by name works if the last name on a page is very long or has special characters", async () => {
   const names = ["%0041", "a b&c", "half \ud83d", "€".repeat(512), "🔑", "\ufeffmark", "\uffff"].sort();
   const { list } = await startWith(names);
   let page = await list("sort=name&limit=1");
@@ -36,7 +36,7 @@ test("any name can end a page", async () => {
   expect(seen).toEqual(names);
 });
 
-test("a position is still accepted, and the cursor of another order is not", async () => {
+test("GET /v1/locks accepts a numeric offset as a cursor, but rejects a cursor from another sort order", async () => {
   const { app, list } = await startWith(["a", "b"]);
   expect(namesIn(await list("sort=name&cursor=1"))).toEqual(["b"]);
   const { cursor } = await list("sort=name&limit=1");
@@ -49,7 +49,7 @@ test("a position is still accepted, and the cursor of another order is not", asy
     expectProblem(await send(app, "GET", `/v1/locks?${query}`), 422, "invalid-argument");
 });
 
-test("a sorted page can have the inspections of its locks", async () => {
+test("a sorted lock list includes each lock's details if details=true", async () => {
   const { list } = await startWith(["a", "b", "c"]);
   expect(await list("sort=name&limit=2&details=true")).toMatchObject({
     total: 3,

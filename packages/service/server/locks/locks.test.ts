@@ -8,8 +8,8 @@ const look = (path: string): Promise<Answer> => service.call("GET", path);
 
 test.each([
   ["readers", { kind: "read" }, { kind: "write" }],
-  ["permits", { kind: "semaphore", permits: 2 }, { kind: "semaphore", permits: 2, weight: 2 }],
-])("%s share a lock, with and without a wait", async (_, shared, whole) => {
+  ["semaphore holders", { kind: "semaphore", permits: 2 }, { kind: "semaphore", permits: 2, weight: 2 }],
+])("%s share a lock and block an exclusive acquire, with or without waitMs", async (_, shared, whole) => {
   const { path } = newLock();
   for (const waitMs of [0, 50]) {
     const { lease } = (await post(`${path}/acquire`, { ...shared, waitMs })).json;
@@ -18,7 +18,7 @@ test.each([
   }
 });
 
-test("minFence raises the token of a lease and of the next one, but never lowers it", async () => {
+test("minFence raises the fencing token of the current and next lease, but never lowers it", async () => {
   const { name, path } = newLock();
   const { owner, attemptId, fence } = (await post(`${path}/acquire`, { waitMs: 0 })).json.lease;
   const extend = (minFence: number, more = {}) =>
@@ -35,7 +35,7 @@ test("minFence raises the token of a lease and of the next one, but never lowers
   expect((await post(`${path}/acquire`, { waitMs: 0 })).json.lease.fence).toBeGreaterThan(raised);
 });
 
-test("a lease can be extended and released by its owner token, and each outcome is told", async () => {
+test("the owner token extends and releases a lease, and release returns released, expired, or lost", async () => {
   const { path } = newLock();
   const acquired = async (body: object = {}) =>
     (await post(`${path}/acquire`, { waitMs: 0, ...body })).json.lease;
@@ -59,7 +59,7 @@ test("a lease can be extended and released by its owner token, and each outcome 
   expect((await look(path)).json.held).toBe(true);
 });
 
-test("a request that waits gets the full lease time, and is told how long it has waited", async () => {
+test("an acquire that had to wait gets the full TTL and reports waitedMs", async () => {
   const { path } = newLock();
   const first = (await post(`${path}/acquire`)).json.lease;
   expect(first.ttlMs).toBe(30_000);
@@ -75,7 +75,7 @@ test("a request that waits gets the full lease time, and is told how long it has
   expect(lease.remainingMs).toBeGreaterThan(25_000);
 });
 
-test("a latch counts each attempt once, and opens", async () => {
+test("a latch counts down to zero, counting each attempt ID once", async () => {
   const path = `/v1/latches/${newToken()}/count-down`;
   const count = (more: object) => post(path, { count: 2, ...more });
   expect((await count({ n: 0 })).json).toEqual({ remaining: 2 });
@@ -85,7 +85,7 @@ test("a latch counts each attempt once, and opens", async () => {
   expect((await count({})).json).toEqual({ remaining: 0 });
 });
 
-test("the list returns the locks in use in pages", async () => {
+test("GET /v1/locks returns held locks in pages, and rejects invalid query parameters", async () => {
   const prefix = `list-${newToken()}:`;
   for (let i = 0; i < 5; i++) await post(`/v1/locks/${prefix}${i}/acquire`, { waitMs: 0, metadata: { i } });
   const seen: Record<string, object> = {};
@@ -128,7 +128,7 @@ const ways = () => {
   ];
 };
 
-test("a lease has the same fields, and the history has each name with its own fencing token", async () => {
+test("single- and multi-lock acquires return the same lease fields, and record each lock's fencing token", async () => {
   const seen = new Set<string>();
   for (const waitMs of [0, 1000])
     for (const { path, body, taken } of ways()) {
@@ -160,7 +160,7 @@ test("a lease has the same fields, and the history has each name with its own fe
   expect([...seen]).toHaveLength(1);
 });
 
-test("a refusal has the same fields", async () => {
+test("single- and multi-lock acquires return the same fields in a 409 `held` response", async () => {
   for (const waitMs of [0, 50])
     for (const { path, body, taken } of ways()) {
       const held = taken.at(-1);

@@ -25,7 +25,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-test("clean-up sends one request per second in total while the store is unavailable, and ends within 5 s afterwards", async () => {
+test("cleanup of failed acquires sends at most one request per second in an outage, and finishes within 5 s of recovery", async () => {
   const app: Hono = lockService({
     redis: { url: STORE, token: "token" },
     operatorKey: OPERATOR,

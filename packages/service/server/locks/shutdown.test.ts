@@ -6,7 +6,7 @@ import { expectProblem, OPERATOR, send, testService, waitingFor } from "../test-
 
 const service = testService();
 
-test("a waiting request gets a 503 at once when the service stops, and keeps its place at another instance", async () => {
+test("on shutdown, a waiting acquire gets 503 immediately and can keep its queue position on another instance", async () => {
   const options = service.options();
   const stopping = new AbortController();
   const events: string[] = [];
@@ -42,7 +42,7 @@ test("a waiting request gets a 503 at once when the service stops, and keeps its
   expect((await again).status).toBe(200);
 });
 
-test("frequent health checks cost few requests to the store, and fail soon after it has stopped answering", async () => {
+test("/healthz caches its store check, and returns 503 soon after the store stops responding", async () => {
   const app: Hono = lockService(service.options());
   const health = () => send(app, "GET", "/healthz", { token: null });
   const before = await service.gateway.meter.read();
@@ -53,7 +53,7 @@ test("frequent health checks cost few requests to the store, and fail soon after
   service.gateway.faults.clear();
 });
 
-test("an instance that stops begins no background work", async () => {
+test("an instance that is shutting down starts no background work", async () => {
   const webhooks = [{ url: service.gateway.url, secret: OPERATOR }];
   const alerts = { dashboardUrl: "https://locks.example.com", webhooks, allowInside: true };
   const options = { ...service.options(), alerts };

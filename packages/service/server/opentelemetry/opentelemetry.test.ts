@@ -23,7 +23,7 @@ const request: RequestEvent = {
   tenant: "acme",
 };
 
-test("each request has a server span in the caller's trace, with the attributes of the HTTP conventions", () => {
+test("each request creates a server span in the caller's trace, with standard HTTP attributes", () => {
   const exporter = new InMemorySpanExporter();
   const provider = new TracerProvider({ spanProcessors: [new SimpleSpanProcessor({ exporter })] });
   const onEvent = openTelemetry({ tracer: provider.getTracer("test") });
@@ -64,7 +64,7 @@ test("each request has a server span in the caller's trace, with the attributes 
   expect(failed?.spanContext().traceId).not.toBe(traceId);
 });
 
-test("metrics have durations in seconds and counts, but no lock names", async () => {
+test("metrics report event counts and durations in seconds, and contain no lock names", async () => {
   const exporter = new InMemoryMetricExporter(AggregationTemporality.CUMULATIVE);
   const reader = new PeriodicExportingMetricReader({ exporter, exportIntervalMillis: 60_000 });
   const provider = new MeterProvider({ readers: [reader] });

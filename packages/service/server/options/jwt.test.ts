@@ -26,29 +26,29 @@ test("by default, an issuer is named after its host, grants no locks:admin, and 
 });
 
 test.each<[string, Partial<JwtIssuer>]>([
-  ["neither keys nor a secret", {}],
-  ["both", { secret: SECRET, jwksUrl: "https://login.example/keys" }],
+  ["neither public keys nor a secret", {}],
+  ["both a secret and a jwksUrl", { secret: SECRET, jwksUrl: "https://login.example/keys" }],
   ["a short secret", { secret: "short" }],
-  ["a secret for key pairs", { secret: SECRET, algorithms: ["RS256"] }],
-  ["a secret for both", { secret: SECRET, algorithms: ["HS256", "ES256"] }],
-  ["public keys as a shared secret", { jwksUrl: "https://login.example/keys", algorithms: ["HS256"] }],
-  ["keys over http", { jwksUrl: "http://login.example/keys", algorithms: ["ES256"] }],
-  ["a private key", { jwks: { keys: [{ kty: "EC", d: "x" }] }, algorithms: ["ES256"] }],
-  ["a shared secret among the keys", { jwks: { keys: [{ kty: "oct", k: "x" }] }, algorithms: ["ES256"] }],
+  ["a secret for an asymmetric algorithm", { secret: SECRET, algorithms: ["RS256"] }],
+  ["a secret for a mix of symmetric and asymmetric algorithms", { secret: SECRET, algorithms: ["HS256", "ES256"] }],
+  ["a jwksUrl for a symmetric algorithm", { jwksUrl: "https://login.example/keys", algorithms: ["HS256"] }],
+  ["a jwksUrl that uses plain HTTP", { jwksUrl: "http://login.example/keys", algorithms: ["ES256"] }],
+  ["a private key in jwks", { jwks: { keys: [{ kty: "EC", d: "x" }] }, algorithms: ["ES256"] }],
+  ["a symmetric key in jwks", { jwks: { keys: [{ kty: "oct", k: "x" }] }, algorithms: ["ES256"] }],
   ["no algorithm", { secret: SECRET, algorithms: [] }],
-  ["an algorithm none", { secret: SECRET, algorithms: ["none" as "HS256"] }],
-  ["a template without a character after {sub}", { secret: SECRET, prefixes: ["user:{sub}"] }],
-  ["a template with a letter after {sub}", { secret: SECRET, prefixes: ["user:{sub}x"] }],
-  ["a misspelt template", { secret: SECRET, prefixes: ["user:{subject}:"] }],
+  ['the algorithm "none"', { secret: SECRET, algorithms: ["none" as "HS256"] }],
+  ["a prefix template with no separator after {sub}", { secret: SECRET, prefixes: ["user:{sub}"] }],
+  ["a prefix template with a letter after {sub}", { secret: SECRET, prefixes: ["user:{sub}x"] }],
+  ["a misspelled placeholder in a prefix template", { secret: SECRET, prefixes: ["user:{subject}:"] }],
   ["a tenant too long for the namespace", { secret: SECRET, tenant: "a".repeat(24) }],
-  ["a tenant claim without a list", { secret: SECRET, tenantClaim: "org" }],
-  ["a misspelt option", { secret: SECRET, audiences: ["x"] } as Partial<JwtIssuer>],
-])("an issuer with %s is refused as misconfigured", (_, issuer) => {
+  ["a tenantClaim but no list of allowed tenants", { secret: SECRET, tenantClaim: "org" }],
+  ["a misspelled option", { secret: SECRET, audiences: ["x"] } as Partial<JwtIssuer>],
+])("a JWT issuer with %s is rejected as invalid", (_, issuer) => {
   expect(() => checked(issuer)).toThrow(/jwt \(HOLDFAST_JWT\) is invalid: \[/);
   expect(() => checked(issuer)).not.toThrow(SECRET);
 });
 
-test("two issuers with the same name or URL are refused as misconfigured", () => {
+test("two JWT issuers with the same name or URL are rejected as duplicates", () => {
   expect(() => checked(shared, shared)).toThrow(/duplicate issuers/);
   expect(() => checked(shared, { ...shared, issuer: `${ISSUER}two` })).toThrow(/duplicate names/);
 });

@@ -52,7 +52,7 @@ test("GET /metrics returns valid and consistent Prometheus text, by tenant", asy
   expect(own).not.toContain('tenant=""');
 });
 
-test("gauges count only the names that the key may see, as documented", async () => {
+test("the holdfast_locks_held gauge counts only locks within the API key's prefixes", async () => {
   const app = lockApp(service.options());
   const rights = { label: "a", scopes: ["locks:admin"], prefixes: ["a:"] };
   const { key } = await app.call<CreatedKey>("POST", "/v1/keys", rights);
@@ -64,7 +64,7 @@ test("gauges count only the names that the key may see, as documented", async ()
   expect([await held(), await held(key)]).toEqual([3, 1]);
 });
 
-test("GET /metrics is 503 while the database fails", async () => {
+test("GET /metrics returns 503 while the database is unreachable", async () => {
   const { app } = lockApp(service.options());
   service.gateway.faults.inject({ action: "drop-request", times: 100 });
   expectProblem(await send(app, "GET", "/metrics"), 503, "unavailable");
@@ -99,7 +99,7 @@ function patternsIn(expression: string): RegExp[] {
   });
 }
 
-test("the files for Grafana and Prometheus use existing metrics, labels and values", async () => {
+test("the Grafana dashboard and Prometheus rules in the docs use only existing metrics, labels, and values", async () => {
   const app = lockApp(service.options());
   await app.acquire("a", { ttlMs: 60_000 });
   const metrics = await app.call<string>("GET", "/metrics");

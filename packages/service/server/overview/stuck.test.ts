@@ -18,7 +18,7 @@ const wait = (app: LockApp, name: string, forMs = 60_000) =>
     owner: `owner-of-${waiters}`,
   });
 
-test("/v1/stuck returns the longest queues and holds and the latest losses, with names and actors", async () => {
+test("/v1/stuck returns the longest queues, longest-held locks, and recently lost leases, with their actors", async () => {
   const app = lockApp(service.options());
   const key = await app.call<CreatedKey>("POST", "/v1/keys", {
     label: "checkout",
@@ -59,7 +59,7 @@ test("/v1/stuck returns the longest queues and holds and the latest losses, with
   expect(seen.holders).toMatchObject([{ actor: "checkout" }]);
 });
 
-test("waiters that are gone are not counted: their client has no subscription, or their time is over", async () => {
+test("waiters that have no subscription or have timed out are marked as gone and not counted in /v1/stuck", async () => {
   const options = service.options();
   const app = lockApp(options);
   await app.acquire("stuck", { ttlMs: 3_600_000 });
@@ -92,7 +92,7 @@ async function queuedEarlier(key: string, ms: number): Promise<void> {
     await service.gateway.command("ZINCRBY", `${key}:queue`, String(-ms * 1000), entry);
 }
 
-test("/v1/stuck returns failed and overdue jobs, longest first", async () => {
+test("/v1/stuck returns failed and overdue jobs with their errors", async () => {
   const options = service.options();
   const app = lockApp(options);
   const cron = cronOf(options);
@@ -115,7 +115,7 @@ test("/v1/stuck returns failed and overdue jobs, longest first", async () => {
   ]);
 });
 
-test("a result that is hours old is not returned", async () => {
+test("/v1/stuck refreshes its job summary if the cached one is hours old", async () => {
   const options = service.options();
   const app = lockApp(options);
   const jobs = async () => (await stuck(app)).jobs;
@@ -131,7 +131,7 @@ test("a result that is hours old is not returned", async () => {
   }
 });
 
-test("a key sees only names with its prefixes", async () => {
+test("/v1/stuck and sorted lock lists include only names within the API key's prefixes", async () => {
   const app = lockApp(service.options());
   const headers = await readerOf(app, "a:");
   for (const name of ["a:1", "b:1"]) await app.acquire(name, { ttlMs: 60_000 });
@@ -144,7 +144,7 @@ test("a key sees only names with its prefixes", async () => {
   expect(names(sorted.locks)).toEqual(["a:1"]);
 });
 
-test("lists are sorted across pages by name, queue, hold or expiry, and can be filtered", async () => {
+test("GET /v1/locks filters, pages, and sorts by name, queue length, hold time, or expiry", async () => {
   const app = lockApp(service.options());
   await app.acquire("b", { ttlMs: 50_000 });
   await app.acquire("a", { ttlMs: 60_000 });

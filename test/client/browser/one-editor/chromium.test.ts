@@ -18,9 +18,9 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
     });
     afterAll(() => Promise.all([browser?.close(), app?.stop()]));
 
-    it("two users wait, hand over and take over", () => walkMainPath(browser, app));
+    it("lets two users queue for a document, hand over the lock, and take it over", () => walkMainPath(browser, app));
 
-    it("a user is told of their own other tab, and can go on in the new one", async () => {
+    it("tells a user that their other tab is editing, and lets them take over in the new tab", async () => {
       await using ann = await userOf(browser, app, "Ann");
       const first = await ann.open("press-kit");
       await first.says("You are editing.");
@@ -31,7 +31,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       await first.says("Your other tab took over.");
     });
 
-    it("the server saves only for the holder, with the holder's fencing token", async () => {
+    it("accepts a save only from the lock holder with the current fencing token", async () => {
       await using ann = await userOf(browser, app, "Ann");
       const tab = await ann.open("price-list");
       await tab.append(" Really");
@@ -52,7 +52,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       expect(await save("Ann", fence)).toBe(409);
     });
 
-    it("after a sign-out, the next user has nothing of the first", async () => {
+    it("does not show the previous user's draft or documents after sign-out", async () => {
       await using ann = await userOf(browser, app, "Ann");
       await using carol = await userOf(browser, app, "Carol");
       const [tab, carols] = [await ann.open("meeting-notes"), await carol.open()];
@@ -71,7 +71,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       expect(await tab.page.$('a[href="#salaries"]')).toBeNull();
     });
 
-    it("a page without a network warns its editor, and draws no document as free", async () => {
+    it("warns the editing user and shows lock status as Unknown when the network is down", async () => {
       await using network = await startNetwork(app.url, () => {});
       await using ann = await userOf(browser, { ...app, url: network.url }, "Ann");
       const tab = await ann.open("salaries");
@@ -82,7 +82,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       await tab.showsBadge("press-kit", "Unknown");
     });
 
-    it("a save that fails without a network keeps the draft, and says that it failed until the draft is saved", async () => {
+    it("keeps the draft if a save fails offline, and shows the failure until a save succeeds", async () => {
       await using network = await startNetwork(app.url, () => {});
       await using ann = await userOf(browser, { ...app, url: network.url }, "Ann");
       const tab = await ann.open("roadmap");
@@ -98,7 +98,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       await tab.showsFailure("");
     });
 
-    it("a takeover that has failed is no longer shown once the user has the lock", async () => {
+    it("clears the error from a failed takeover once the user gets the lock", async () => {
       await using ann = await userOf(browser, app, "Ann");
       await using bob = await userOf(browser, app, "Bob");
       const bobs = await bob.open("press-kit");
@@ -117,7 +117,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       await anns.showsFailure("");
     });
 
-    it("ten tabs of two users: hidden ones keep their locks, and closed, frozen and offline ones pass them on", async () => {
+    it("keeps locks in hidden tabs, and passes locks from closed, frozen, or offline tabs to waiters", async () => {
       await using ann = await userOf(browser, app, "Ann");
       await using bob = await userOf(browser, app, "Bob");
       const ids = ["release-notes", "style-guide", "terms-of-use", "onboarding"];

@@ -5,7 +5,7 @@ import { startOneEditor, walkMainPath } from "./app.ts";
 
 // `npm test -- apps` tries to install Firefox. In CI, a missing browser is a failure.
 it.skipIf(firefoxPath() === null && !process.env.CI)(
-  "the example editor in Firefox: two users wait, hand over and take over",
+  "the example editor in Firefox lets two users queue for a document, hand over the lock, and take it over",
   { timeout: 240_000 },
   async () => {
     await using stack = new AsyncDisposableStack();

@@ -24,7 +24,7 @@ interface Word {
 }
 
 it.skipIf(chromiumPath() === null && !process.env.CI)(
-  `a typed word is saved, stays on the screen or is given up, and "Saved" means saved (seed ${SEED})`,
+  `random edits never lose text unless the user discards it, and "Saved" is accurate (seed ${SEED})`,
   { timeout: 240_000 },
   async ({ onTestFailed }) => {
     await using stack = new AsyncDisposableStack();

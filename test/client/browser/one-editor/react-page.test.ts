@@ -7,7 +7,7 @@ import { modulesOf } from "../../../docs/page-modules.ts";
 const PAGE = new URL("../../../../docs/start/platforms/react.md", import.meta.url);
 const { write } = modulesOf([]);
 
-it("on a server, the snippet of the React page asks nobody and claims nothing about the lock", async () => {
+it('the React guide\'s snippet renders "Connecting…" on the server and sends no requests', async () => {
   const [, code = ""] = /^```tsx\n(.*?)^```$/ms.exec(readFileSync(PAGE, "utf8")) ?? [];
   const { SignedIn } = await import(write("signed-in.tsx", code));
   using fetch = vi.spyOn(globalThis, "fetch");

@@ -46,7 +46,7 @@ function userOf(user: string) {
   return { locks, call, read };
 }
 
-it("refuses a save that passed the check, if the next editor has read the text meanwhile", async () => {
+it("the server rejects a save if another user takes over and opens the document after the lock check", async () => {
   const [ann, bob] = [userOf("Ann"), userOf("Bob")];
   const anns = await ann.locks.acquire("document:roadmap", { ttlMs: 60_000 });
   let bobsText = "";
@@ -59,7 +59,7 @@ it("refuses a save that passed the check, if the next editor has read the text m
   expect(bobsText).toContain("First quarter");
 });
 
-it("refuses a slow save that a later one of the same lease has overtaken", async () => {
+it("the server rejects a slow save if a later save under the same lease finishes first", async () => {
   const ann = userOf("Ann");
   const { fence } = await ann.locks.acquire("document:onboarding", { ttlMs: 60_000 });
   const save = (text: string) => ann.call("PUT", "documents/onboarding", { text, version: 0, fence });
@@ -68,7 +68,7 @@ it("refuses a slow save that a later one of the same lease has overtaken", async
   expect(await ann.read("onboarding")).toBe("Later");
 });
 
-it("opens a document only for its holder, so that nobody can raise its token", async () => {
+it("the server lets only the lock holder open a document, so others cannot raise its fencing token", async () => {
   const [ann, bob] = [userOf("Ann"), userOf("Bob")];
   const { fence } = await ann.locks.acquire("document:press-kit", { ttlMs: 60_000 });
   expect((await bob.call("POST", "documents/press-kit/open", { fence: fence + 1 })).status).toBe(409);
@@ -77,7 +77,7 @@ it("opens a document only for its holder, so that nobody can raise its token", a
   );
 });
 
-it("gives a user the locks of their documents, and no others", async () => {
+it("the server lets users lock only the documents they have access to", async () => {
   const [ann, bob] = [userOf("Ann"), userOf("Bob")];
   await ann.locks.acquire("document:salaries");
   for (const name of ["document:salaries", "document:roadmap-2"])

@@ -11,9 +11,9 @@ test.each([
   [243_000, "4 min 03 s"],
   [7_500_000, "2 h 05 min"],
   [273_600_000, "3 d 4 h"],
-])("%d ms are shown as %s", (ms, text) => expect(duration(ms)).toBe(text));
+])("duration() formats %d ms as %s", (ms, text) => expect(duration(ms)).toBe(text));
 
-test("ages are in whole seconds and never rounded down to less than remains", () => {
+test("age() rounds down to whole seconds, and left() rounds the remaining time up", () => {
   expect([age(400), age(4900), left(4100), left(1), left(0), left(-5)]).toEqual([
     "0 s",
     "4 s",
@@ -24,7 +24,7 @@ test("ages are in whole seconds and never rounded down to less than remains", ()
   ]);
 });
 
-test("numbers", () => {
+test("count(), percent(), and plural() format numbers for display", () => {
   expect([
     count(1234567),
     percent(0),
@@ -35,7 +35,7 @@ test("numbers", () => {
   ]).toEqual(["1,234,567", "0%", "3.4%", "50%", "1 lock", "2,000 locks"]);
 });
 
-test("times have their date unless it is today", () => {
+test("time() includes the date unless it is today", () => {
   const noon = new Date().setHours(12, 0, 5, 0);
   expect(time(noon)).toBe("12:00:05");
   expect(time(noon - 5000)).toBe("12:00");
@@ -53,4 +53,4 @@ test.each([
   ["\u{1f468}\u200d\u{1f469}", "\u{1f468}\u200d\u{1f469}"],
   ["a\u200db", "a‹U+200D›b"],
   ["\u{e0041}", "‹U+E0041›"],
-])("%j shows its invisible characters", (text, shown) => expect(plain(text)).toBe(shown));
+])("plain() escapes only invisible or misleading characters in %j", (text, shown) => expect(plain(text)).toBe(shown));

@@ -7,7 +7,7 @@ const MINUTE = 60_000;
 const run = (at: number, state: Run["state"]) =>
   ({ occurrence: String(at), scheduledAt: at, startedAt: at, state }) as Run;
 
-test("hours are in the row of their day, in order, and older runs are counted", () => {
+test("the hourly calendar has one row per day, and counts runs that are too old to show", () => {
   const at = (day: number, hour: number, minute = 0) => new Date(2026, 10, day, hour, minute).getTime();
   const runs = [
     run(at(21, 13, 59), "failed"),
@@ -24,7 +24,7 @@ test("hours are in the row of their day, in order, and older runs are counted", 
   expect([rowLabels[0], rowLabels[6]]).toEqual(["Sun 15", "Sat 21"]);
 });
 
-test("days are grouped by weeks that begin on Monday", () => {
+test("the daily calendar has one column per week, starting on Monday", () => {
   const at = (day: number) => new Date(2026, 10, day, 2).getTime();
   const { slots, columns, rowLabels, columnLabels } = buildCalendar(
     [run(at(21), "succeeded"), run(at(16), "succeeded"), run(at(15), "succeeded")],
@@ -41,7 +41,7 @@ test("days are grouped by weeks that begin on Monday", () => {
   expect(columnLabels.slice(-8)).toEqual(["Oct", "", "", "", "Nov", "", "", ""].slice(-8));
 });
 
-test("minutes are grouped by half-hours, including a run ahead of its time", () => {
+test("the per-minute calendar has one row per half hour, and includes a run scheduled in the future", () => {
   const { slots } = buildCalendar(
     [run(NOW + MINUTE, "succeeded"), run(NOW - 30 * MINUTE, "succeeded")],
     "minutes",
@@ -58,7 +58,7 @@ test.each([
   [60 * MINUTE, "hours"],
   [1440 * MINUTE, "days"],
   [10_080 * MINUTE, "days"],
-])("a job with an interval of %d ms is shown by %s", (every, unit) => {
+])("the calendar for a job that runs every %d ms uses %s as its unit", (every, unit) => {
   const runs = Array.from({ length: 100 }, (_, index) => run(NOW - index * every, "succeeded"));
   expect(fittingUnit(runs, NOW)).toBe(unit);
 });

@@ -15,37 +15,37 @@ const ago = (at: number) => `${100 - at} s`;
 const full = { error: "Error: no space left\n    at backup" };
 
 test.each([
-  ["an old success", true, [run("succeeded", 10)], "missed", /^hasn't run for 90 s; check/],
-  ["a failure", true, [run("failed", 20, full), run("succeeded", 10)], "failed", /^Error: no space left$/],
+  ["as missed if its last success is too old", true, [run("succeeded", 10)], "missed", /^hasn't run for 90 s; check/],
+  ["as failed, with the first line of the error", true, [run("failed", 20, full), run("succeeded", 10)], "failed", /^Error: no space left$/],
   [
-    "an error that begins with an empty line",
+    "as failed, skipping blank lines in the error",
     false,
     [run("failed", 20, { error: "Error: \n\n  Invalid call \r\nmore" })],
     "failed",
     /^Error: Invalid call$/,
   ],
-  ["a skipped delivery after it", false, [run("skipped", 30), run("failed", 20, full)], "failed", /no space/],
-  ["a killed process", false, [run("abandoned", 20)], "abandoned", /^a run was interrupted/],
-  ["a run that is due and succeeded", false, [run("succeeded", 10)], "succeeded", undefined],
-] as const)("%s: overdue %s", (_, overdue, runs, state, problem) => {
+  ["as failed if a skipped run follows the failure", false, [run("skipped", 30), run("failed", 20, full)], "failed", /no space/],
+  ["as abandoned if its run was interrupted", false, [run("abandoned", 20)], "abandoned", /^a run was interrupted/],
+  ["as succeeded, with no problem message", false, [run("succeeded", 10)], "succeeded", undefined],
+] as const)("a job is shown %s (overdue: %s)", (_, overdue, runs, state, problem) => {
   const job = { overdue, lastSucceededAt: 10, runs };
   expect(stateOfJob(job)).toBe(state);
   if (problem === undefined) expect(describeProblem(job, ago)).toBeUndefined();
   else expect(describeProblem(job, ago)).toMatch(problem);
 });
 
-test("an error is shown although later runs were missed, if the service sends it", () => {
+test("a job with missed runs still shows the error that the service reports", () => {
   const job = { overdue: true, lastSucceededAt: 10, state: "missed", error: full.error } as const;
   expect([stateOfJob(job), describeProblem(job, ago)]).toEqual(["missed", "Error: no space left"]);
 });
 
-test("only the latest failure of an occurrence that has not succeeded can run again", () => {
+test("listFailures returns only the latest failure of each occurrence that has not succeeded", () => {
   const [a, b] = [{ occurrence: "a" }, { occurrence: "b" }];
   const runs = [run("failed", 40, a), run("succeeded", 30, b), run("failed", 20, b), run("failed", 10, a)];
   expect(listFailures(runs).map(({ id }) => id)).toEqual(["40"]);
 });
 
-test("the worst outcome of several occurrences counts, and failures before a success do not", () => {
+test("findState returns the worst state across occurrences, ignoring failures retried successfully", () => {
   const a = { occurrence: "a" };
   const retried = [run("skipped", 30, a), run("succeeded", 20, a), run("failed", 10, a)];
   expect(findState(retried)).toBe("succeeded");

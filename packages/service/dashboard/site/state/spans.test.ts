@@ -29,13 +29,13 @@ const free: InspectionBody = {
   asOf: 100,
 };
 
-test("an unknown event of a newer version does not end a span", () => {
+test("an unknown event type from a newer version does not end a lock's timeline span", () => {
   const renewed = event(30, "renewed" as LockEventBody["type"], "x");
   const spans = buildSpans([event(20, "acquired", "x"), renewed, event(40, "released", "x")], free);
   expect(spans).toMatchObject([{ heldFrom: 20, endedAt: 40, ending: "released" }]);
 });
 
-test("a mutex has one holder at a time, in whatever order its events were recorded", () => {
+test("timeline spans of a mutex never overlap, even if its events were recorded out of order", () => {
   const mutex = (fence: number) => ({ fence, mode: "exclusive", kind: "mutex" }) as const;
   const events = [
     event(10, "acquired", "crashed", mutex(10)),
@@ -54,7 +54,7 @@ test("a mutex has one holder at a time, in whatever order its events were record
   expect(spans[2]?.endedAt).toBeUndefined();
 });
 
-test("readers overlap until one becomes the writer, and holders of permits always overlap", () => {
+test("readers' timeline spans overlap until one upgrades to a writer, and semaphore spans can overlap", () => {
   const reader = (fence: number) => ({ fence, mode: "shared", kind: "readwrite" }) as const;
   const readers = [event(10, "acquired", "x", reader(10)), event(12, "acquired", "y", reader(12))];
   const write = event(50, "converted", "x", { fence: 50, mode: "exclusive", kind: "readwrite" });
@@ -70,7 +70,7 @@ test("readers overlap until one becomes the writer, and holders of permits alway
   expect(spans.map(({ endedAt }) => endedAt)).toEqual([undefined, undefined]);
 });
 
-test("an attempt waits, holds and ends", () => {
+test("buildSpans combines queued, acquired, and released events into one span", () => {
   const spans = buildSpans(
     [event(10, "queued", "x"), event(20, "acquired", "x"), event(30, "released", "x")],
     free,
@@ -78,7 +78,7 @@ test("an attempt waits, holds and ends", () => {
   expect(spans).toMatchObject([{ hash: "x", waitedFrom: 10, heldFrom: 20, endedAt: 30, ending: "released" }]);
 });
 
-test("missing events are inferred from recorded ones", () => {
+test("buildSpans infers missing start and end times from the recorded events", () => {
   const spans = buildSpans(
     [event(50, "acquired", "y", { waitedMs: 15 }), event(90, "released", "x", { heldMs: 60 })],
     free,
@@ -89,7 +89,7 @@ test("missing events are inferred from recorded ones", () => {
   ]);
 });
 
-test("breaking the whole lock ends all holds, but no waits", () => {
+test("force-releasing a lock ends its holder's timeline span but not a waiter's", () => {
   const spans = buildSpans(
     [event(1, "acquired", "x"), event(2, "queued", "y"), event(5, "broken", undefined, { reason: "stuck" })],
     null,
@@ -98,7 +98,7 @@ test("breaking the whole lock ends all holds, but no waits", () => {
   expect(spans[1]?.endedAt).toBeUndefined();
 });
 
-test("current holders and waiters are shown even without events", () => {
+test("buildSpans includes current holders and waiters that have no recorded events", () => {
   const holder = { hash: "h", fence: 7, weight: 1, mode: "exclusive", since: 60, expiresAt: 200 };
   const waiter = { hash: "w", position: 1, weight: 1, mode: "exclusive", since: 70 };
   const spans = buildSpans([], { ...free, held: true, holders: [holder], waiters: [waiter], waiting: 1 });
@@ -108,7 +108,7 @@ test("current holders and waiters are shown even without events", () => {
   ]);
 });
 
-test("overlapping spans are in separate lanes, and others in the same one", () => {
+test("buildLanes puts overlapping spans in separate lanes and reuses a lane for later spans", () => {
   const spans = buildSpans(
     [
       event(10, "acquired", "x"),
@@ -123,7 +123,7 @@ test("overlapping spans are in separate lanes, and others in the same one", () =
   expect(buildLanes(spans, 100).map((lane) => lane.map(({ hash }) => hash))).toEqual([["x", "z"], ["y"]]);
 });
 
-test("a long queue does not hide who held the lock", () => {
+test("eventRows groups consecutive queue events, and gives acquired and lost events their own rows", () => {
   const types: LockEventBody["type"][] = ["acquired", "queued", "queued", "timed-out", "lost", "queued"];
   const events = types.map((type, at) => event(at, type, undefined));
   expect(eventRows(events).map(describeCounts)).toEqual([
