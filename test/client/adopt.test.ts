@@ -2,7 +2,7 @@ import { expect, test, vi } from "vitest";
 import type { HistoryBody } from "../../packages/service/protocol/index.ts";
 import { KEY, startService } from "./service.ts";
 
-test.each(["close", "releaseAll"] as const)("%s() leaves a lease alone whose JSON was taken", async (end) => {
+test.each(["close", "releaseAll"] as const)("%s() doesn't release a lease that was handed over with toJSON()", async (end) => {
   await using service = await startService();
   const { client } = service.client();
   const [sent, kept] = [await client.acquire(service.name()), await client.acquire(service.name())];
@@ -21,7 +21,7 @@ test("close() releases a lease that the client has adopted", async () => {
   expect((await service.beside.inspect(lease.name)).held).toBe(false);
 });
 
-test("the service decides the mode of an adopted lease", async () => {
+test("an adopted lease gets its current mode from the service when it's extended", async () => {
   await using service = await startService();
   const lock = service.beside.readWrite(service.name());
   const lease = await lock.write.acquire();
@@ -31,7 +31,7 @@ test("the service decides the mode of an adopted lease", async () => {
   expect([adopted.mode, adopted.fence]).toEqual(["shared", lease.fence]);
 });
 
-test("close() leaves a lease alone that its adopter has downgraded", async () => {
+test("close() doesn't release a lease that another client adopted and downgraded", async () => {
   await using service = await startService();
   const name = service.name();
   const { client } = service.client();
@@ -43,7 +43,7 @@ test("close() leaves a lease alone that its adopter has downgraded", async () =>
   expect(await adopted.release()).toBe("released");
 });
 
-test("the history has the conversions of an adopted lease, but not the checks of its mode", async () => {
+test("the history records a downgrade once, and no extra conversions for extending an adopted lease", async () => {
   await using service = await startService({ history: {} });
   const name = service.name();
   const { client } = service.client();

@@ -17,7 +17,7 @@ beforeAll(async () => {
 });
 afterAll(() => service?.[Symbol.asyncDispose]());
 
-describe("lock contract: the client", () => {
+describe("lock conformance tests through the lock service client", () => {
   const untilWaiting = (name: string, count: number) =>
     vi.waitFor(async () => expect((await service.beside.inspect(name)).waiting).toBe(count), {
       timeout: 10_000,
@@ -44,8 +44,8 @@ describe("lock contract: the client", () => {
 
 // The same code must work with both core and client locks.
 
-describe("the client has the interface Locks of core", () => {
-  it("an inspection has the holder, by the clock of its lease, and a timeout the position", async () => {
+describe("the lock service client implements the core Locks interface", () => {
+  it("inspect() reports the holder and its expiry, and a timeout error has the queue position", async () => {
     const name = service.name();
     const { client } = service.client();
     const lease = await client.acquire(name, { ttlMs: 20_000, metadata: { who: "a b" } });
@@ -56,7 +56,7 @@ describe("the client has the interface Locks of core", () => {
     expect(Math.abs((holders[0]?.expiresAt ?? 0) - lease.expiresAt)).toBeLessThan(1000);
   });
 
-  it("a waiter gets the lock by a wake-up", async () => {
+  it("a waiter acquires a released lock with at most three more requests", async () => {
     const name = service.name();
     const first = await service.client().client.acquire(name);
     const { client, network } = service.client();
@@ -69,7 +69,7 @@ describe("the client has the interface Locks of core", () => {
     expect(network.requests.length - before).toBeLessThanOrEqual(3);
   });
 
-  it("waitUntil keeps a request alive that nobody awaits", async () => {
+  it("passes an unawaited request() to waitUntil, which covers the release", async () => {
     const [name, left] = [service.name(), [] as Promise<unknown>[]];
     const { client } = service.client({ waitUntil: (work) => void left.push(work) });
     void client.request(name, () => {});
@@ -78,7 +78,7 @@ describe("the client has the interface Locks of core", () => {
     expect(await service.beside.inspect(name)).toMatchObject({ kind: "mutex", held: false });
   });
 
-  it("several names, also more than fit into one request", async () => {
+  it("acquireAll() acquires, extends, and releases more locks than fit in one request", async () => {
     const { client } = service.client();
     const long = Array.from({ length: 40 }, (_, i) => `${service.name()}-${i}-${"ü".repeat(400)}`);
     const many = await client.acquireAll(long, { ttlMs: 30_000 });
@@ -88,7 +88,7 @@ describe("the client has the interface Locks of core", () => {
     expect((await service.beside.inspect(long[39] ?? "")).held).toBe(false);
   });
 
-  it("a latch", async () => {
+  it("a latch counts down and resolves wait() at zero", async () => {
     const { client } = service.client();
     const latch = client.latch(service.name(), { count: 2 });
     const opened = latch.wait();
@@ -98,7 +98,7 @@ describe("the client has the interface Locks of core", () => {
     await opened;
   });
 
-  it("unusual names work, and names that cannot be in a URL are refused before any request", async () => {
+  it("accepts special characters in lock names, and rejects invalid names without a request", async () => {
     const { client, network } = service.client();
     const suffix = service.name();
     for (const name of ["a/../b", "%2F", "ä?#&=+ ", "..%2f", "line\nbreak\r\0", '"{}"', "日本", "...", "𝕏"]) {
@@ -112,7 +112,7 @@ describe("the client has the interface Locks of core", () => {
     expect(network.requests.length).toBe(before);
   });
 
-  it("tenants have separate locks with the same names", async () => {
+  it("two tenants can hold a lock with the same name at the same time", async () => {
     const name = service.name();
     const acme = service.client({ tenant: "acme" }).client;
     await using _ours = await service.client().client.acquire(name);

@@ -18,7 +18,7 @@ async function post({ url }: RunningService, path: string, body: object): Promis
   return response.json();
 }
 
-test.each(REFUSALS)("a refusal of the database has the reason $reason", async ({ error, reason }) => {
+test.each(REFUSALS)("the client rejects with refused and the reason $reason for the matching database error", async ({ error, reason }) => {
   await using service = await startService();
   // With an API key, the database error occurs earlier, during key lookup.
   const { key } = (await post(service, "/v1/keys", {
@@ -37,7 +37,7 @@ test.each(REFUSALS)("a refusal of the database has the reason $reason", async ({
   service.gateway.faults.clear();
 });
 
-test("the route for conversions refuses a lease of a semaphore", async () => {
+test("the convert route returns 409 kind-mismatch for a semaphore lease", async () => {
   await using service = await startService();
   const lease = await service
     .client()

@@ -28,7 +28,7 @@ it.each<[TokenRights, string[]]>([
   [{ names: ["document:4", "invoice:1"] }, ["document:4"]],
   [{ names: [] }, []],
   [{ prefixes: ["document:4"] }, ["document:4", "document:42"]],
-])("a token with %j takes over and sees exactly %j", async (rights, allowed) => {
+])("a token with the rights %j can take over and read only %j", async (rights, allowed) => {
   for (const name of HELD) {
     const { status } = await call(rights, `locks/${name}/acquire`, { steal: true, ttlMs: 60_000 });
     expect([name, status]).toEqual([name, allowed.includes(name) ? 200 : 403]);
@@ -44,18 +44,18 @@ it.each<[TokenRights, string[]]>([
     await vi.waitFor(async () => expect(await seenIn(path), path).toEqual(allowed), 10_000);
 });
 
-it("an exact name cannot become the prefix of a key", async () => {
+it("a token limited to an exact lock name can't create an API key with that name as a prefix", async () => {
   const key = { label: "mine", scopes: ["locks:acquire"], prefixes: ["document:4"] };
   expect((await call({ names: ["document:4"] }, "keys", key)).status).toBe(403);
   expect((await call({ prefixes: ["document:4"] }, "keys", key)).status).toBe(201);
 });
 
-it("GET /v1/me lists the names", async () => {
+it("GET /v1/me returns the lock names that the token is limited to", async () => {
   const response = await call({ names: ["document:4"] }, "me");
   expect(await response.json()).toMatchObject({ prefixes: [], names: ["document:4"] });
 });
 
-it("a malformed claim allows nothing, and the answer names it", async () => {
+it("a malformed holdfast_names claim gets a 403 response that names the claim", async () => {
   for (const names of [null, "document:4", [4], [""], Array(101).fill("document:4")]) {
     const response = await call({ names: names as never }, "me");
     expect([response.status, await response.text()]).toEqual([

@@ -5,7 +5,7 @@ import { KEY, type RunningService, startService } from "./service.ts";
 
 // Tests the client under network and service failures.
 
-describe("a client with failures", () => {
+describe("the lock service client under network and service failures", () => {
   let service: RunningService;
   beforeAll(async () => {
     service = await startService();
@@ -23,7 +23,7 @@ describe("a client with failures", () => {
     vi.waitFor(async () => expect((await service.beside.inspect(name)).waiting).toBe(1), 5000);
 
   it.each(["drop-request", "drop-reply", "duplicate"] as const)(
-    "P3 %s costs one retry, for every kind of request",
+    "P3 acquire, extend, release, steal, and forceRelease each succeed despite a %s fault",
     async (action) => {
       const name = service.name();
       const { client, network } = service.client({ retry });
@@ -83,7 +83,7 @@ describe("a client with failures", () => {
     await free(name);
   });
 
-  it("429 and 5xx are retried after Retry-After, with an event for each retry", async () => {
+  it("retries 429 and 5xx responses, honors Retry-After, and emits an event for each retry", async () => {
     const name = service.name();
     const { client, network, events } = service.client({ retry });
     network.fail({ action: "status", status: 429, headers: { "retry-after": "1" } });
@@ -98,7 +98,7 @@ describe("a client with failures", () => {
     await lease.release();
   });
 
-  it("P4 an acquire without a response fails as unavailable in time, and releases a possible grant", async () => {
+  it("P4 an acquire with no response rejects with unavailable on time and leaves the lock free", async () => {
     const name = service.name();
     const { client, network } = service.client({ retry, timeoutMs: 300 });
     network.fail({ action: "hang", afterExecuting: true, times: 4 });
@@ -120,7 +120,7 @@ describe("a client with failures", () => {
     expect((await service.beside.inspect(name)).held).toBe(false);
   });
 
-  it("a broken stream is opened again, and a waiter without a stream polls", async () => {
+  it("a waiter reopens a broken notification stream, and polls if it can't open one", async () => {
     const name = service.name();
     const held = await service.beside.acquire(name, { ttlMs: 60_000 });
     const isStream = (url: string) => url.endsWith("/v1/wake-ups");
@@ -158,7 +158,7 @@ describe("a client with failures", () => {
     await (await looking).release();
   });
 
-  it("responses that are not from a lock service are no grants", async () => {
+  it("acquire rejects with unavailable if a 200 response doesn't contain a valid lease", async () => {
     const endless = '{"lease":{"fence":1,"remainingMs":9e9,"owner":"x","storeTime":1}}';
     for (const body of ["", "<html>", "null", "[]", '{"lease":{}}', endless]) {
       const { client } = service.client({ retry: { retries: 0 }, fetch: async () => new Response(body) });
@@ -166,12 +166,12 @@ describe("a client with failures", () => {
     }
   });
 
-  it("a path that is not the service's is reported as a wrong URL", async () => {
+  it("the error suggests checking the URL if the url option has the wrong path", async () => {
     const { client } = service.client({ url: `${service.url}/v1` });
     await expect(client.acquire("x")).rejects.toThrow(/check that the URL/);
   });
 
-  it("P10 errors contain no token, owner or query, and redirects are not followed", async () => {
+  it("P10 errors contain no token, attempt ID, or query string, and redirects aren't followed", async () => {
     const seen: string[] = [];
     const echo: typeof fetch = async (input, init) => {
       seen.push(String(input));
@@ -196,7 +196,7 @@ describe("a client with failures", () => {
     expect(seen.length).toBeGreaterThan(9);
   });
 
-  it("close() releases everything, leaves all queues and ends the client", async () => {
+  it("close() releases leases, cancels waits, and makes later calls reject", async () => {
     const [name, other] = [service.name(), service.name()];
     const { client } = service.client();
     const lease = await client.acquire(name, { ttlMs: 60_000 });
@@ -216,7 +216,7 @@ describe("a client with failures", () => {
     await held.release();
   });
 
-  it("releaseAll() releases all leases, adopted ones included, and the client continues", async () => {
+  it("releaseAll() releases acquired and adopted leases, and leaves the client usable", async () => {
     const [name, other] = [service.name(), service.name()];
     const { client } = service.client();
     const lease = await client.acquireAll([name, `${name}-2`], { ttlMs: 60_000 });

@@ -37,7 +37,7 @@ async function expectWholeLease(name: string): Promise<void> {
   expect((holders[0]?.expiresAt ?? 0) - Date.now()).toBeGreaterThan(ttlMs - 30_000);
 }
 
-describe("a request that waits gets the whole TTL", () => {
+describe("an HTTP acquire request that waited in the queue", () => {
   it.each([
     [{ kind: "mutex" }, (name: string) => service.beside.acquire(name)],
     [{ kind: "read" }, (name: string) => service.beside.readWrite(name).write.acquire()],
@@ -45,7 +45,7 @@ describe("a request that waits gets the whole TTL", () => {
       { kind: "semaphore", permits: 1 },
       (name: string) => service.beside.semaphore(name, { permits: 1 }).acquire(),
     ],
-  ])("with %j, under the caller's owner token", async (kind, lock) => {
+  ])("gets the full TTL and keeps the caller's owner token for %j", async (kind, lock) => {
     const name = service.name();
     const owner = "the-callers-own-token";
     const wait = () => request(`locks/${name}/acquire`, { ...kind, ttlMs, owner, waitMs: 25_000 });
@@ -55,15 +55,15 @@ describe("a request that waits gets the whole TTL", () => {
     expect(await request(`locks/${name}/release`, { owner })).toEqual({ outcome: "released" });
   });
 
-  it("on each of several names", async () => {
+  it("gets the full TTL on every lock if it requested several", async () => {
     const names = [service.name(), service.name()];
     await afterWaiting(names[1] ?? "", () => request("leases/acquire", { names, ttlMs, waitMs: 25_000 }));
     for (const name of names) await expectWholeLease(name);
   });
 });
 
-describe("a client that waits", () => {
-  it("has the whole TTL when it gets the lease, even if its network then fails", async () => {
+describe("a client that waited in the queue", () => {
+  it("gets the full TTL, even if its network fails right after it acquires the lock", async () => {
     const name = service.name();
     let isCut = false;
     const { client } = service.client({
@@ -76,7 +76,7 @@ describe("a client that waits", () => {
   });
 
   it.each([ttlMs, 10_000])(
-    "appears once in the history, with a TTL of %i and a claim window of 10 s",
+    "is recorded as acquired only once in the history, with ttlMs %i and claimMs 10000",
     async (ttlMs) => {
       const name = service.name();
       const { client } = service.client();

@@ -33,7 +33,7 @@ function mount(name: string, onTakeOver = (send: () => Promise<Response>) => sen
   return { store, shows };
 }
 
-it("is lost as soon as an operator breaks the lock", async () => {
+it("the useLock status becomes lost when an operator force-releases the lock", async () => {
   const name = service.name();
   const { shows } = mount(name);
   await shows({ status: "held" });
@@ -48,7 +48,7 @@ it("is lost as soon as an operator breaks the lock", async () => {
   await shows({ status: "lost", reason: "taken" });
 });
 
-it("does not stay held if somebody else took over before its own answer came", async () => {
+it("the status becomes lost if another user takes the lock before takeOver() gets its response", async () => {
   const name = service.name();
   await clientOf("ann").acquire(name, options);
   const { store, shows } = mount(name, async (send) => {
@@ -62,7 +62,7 @@ it("does not stay held if somebody else took over before its own answer came", a
   await shows({ status: "lost", takenBy: { user: "carol" } });
 });
 
-it("stops taking over when its user gives up, so that the holder keeps the lock", async () => {
+it("release() cancels a pending takeOver(), so the current holder keeps the lock", async () => {
   const name = service.name();
   const anns = await clientOf("ann").acquire(name, options);
   let isOffline = true;
@@ -79,7 +79,7 @@ it("stops taking over when its user gives up, so that the holder keeps the lock"
   expect((await service.beside.inspect(name)).holders).toMatchObject([{ fence: anns.fence }]);
 });
 
-it("takes over once for a double click", async () => {
+it("two concurrent takeOver() calls send one takeover request", async () => {
   const name = service.name();
   await clientOf("ann").acquire(name, options);
   const network = vi.fn((send: () => Promise<Response>) => send());

@@ -20,7 +20,7 @@ async function openPage(fetch?: typeof globalThis.fetch) {
   return { client, names, getToken, lease };
 }
 
-it("the lock of a new document can be taken at once", async () => {
+it("the client refreshes its token to acquire a lock that the user just gained access to", async () => {
   const { client, names, getToken } = await openPage();
   const created = service.name();
   names.push(created);
@@ -28,7 +28,7 @@ it("the lock of a new document can be taken at once", async () => {
   expect(getToken.mock.calls).toEqual([[{ refresh: false }], [{ refresh: true }]]);
 });
 
-it("a name that the next token lacks too is refused, and leaves nothing to clean up", async () => {
+it("acquire rejects with unauthorized after one token refresh if the new token lacks access too", async () => {
   const { client, getToken, lease } = await openPage();
   await expect(client.acquire(service.name())).rejects.toMatchObject({ code: "unauthorized" });
   expect(await lease.release()).toBe("released");
@@ -36,7 +36,7 @@ it("a name that the next token lacks too is refused, and leaves nothing to clean
   expect(getToken).toHaveBeenCalledTimes(2);
 });
 
-it("a refused name costs no lease while no new token can be had", async () => {
+it("existing leases keep working if an acquire is unauthorized and the token refresh fails", async () => {
   const { client, getToken, lease } = await openPage();
   getToken.mockRejectedValue(new Error("the app is down"));
   await expect(client.acquire(service.name())).rejects.toMatchObject({ code: "unauthorized" });
@@ -50,7 +50,7 @@ const withoutStreams: typeof fetch = async (url, init) =>
 it.each([
   ["a stream", undefined],
   ["polling", withoutStreams],
-])("a watch by %s shows a new document, and fetches one token for a forbidden one", async (_, fetch) => {
+])("watchLocks over %s refreshes the token once, then shows newly allowed locks but not forbidden ones", async (_, fetch) => {
   const { client, names, getToken, lease } = await openPage(fetch);
   const [created, forbidden] = [service.name(), service.name()];
   names.push(created);

@@ -37,7 +37,7 @@ function changing(change: (answer: Json, path: string) => unknown): typeof fetch
   };
 }
 
-describe("a client of a newer service", () => {
+describe("a client connected to a newer version of the service", () => {
   let service: RunningService;
   beforeAll(async () => {
     service = await startService();
@@ -74,7 +74,7 @@ describe("a client of a newer service", () => {
     });
   });
 
-  it("runs no job for an unknown state", async () => {
+  it("rejects with unavailable and doesn't run a cron job if the service returns an unknown state", async () => {
     const fetch = changing((answer, path) =>
       path === "/v1/tasks/begin" ? { ...answer, state: "merged" } : answer,
     );
@@ -87,7 +87,7 @@ describe("a client of a newer service", () => {
     expect(work).not.toHaveBeenCalled();
   });
 
-  it("reports an error with an unknown code", async () => {
+  it("reports a 503 with an unknown error code as unavailable, and includes its title", async () => {
     const problem = {
       code: "moved-on",
       type: "urn:holdfast:problem:moved-on",

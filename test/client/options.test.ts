@@ -25,7 +25,7 @@ it.each([
   [{ ...fine, releasePort: {} }, "releasePort"],
   [{ ...fine, defaults: { ttlMs: -1 } }, "ttlMs"],
   [{ ...fine, clock: {} }, "clock"],
-])("P12 %j is refused", (options, text) => {
+])("P12 createClient throws invalid-argument for the options %j", (options, text) => {
   expect(() => createClient(options as never)).toThrow(
     expect.objectContaining({ code: "invalid-argument", message: expect.stringContaining(text) }),
   );
@@ -57,7 +57,7 @@ it("P12 a client with a relative URL can be created while a page is prerendered,
   }
 });
 
-it("a forced release names the lease by its fencing token", async () => {
+it("forceRelease() sends the fence option in the request body only if it's given", async () => {
   const bodies: unknown[] = [];
   const fetch = async (_: RequestInfo | URL, init?: RequestInit) => {
     bodies.push(JSON.parse(String(init?.body)));
@@ -70,7 +70,7 @@ it("a forced release names the lease by its fencing token", async () => {
   expect(bodies).toEqual([{ attemptId, fence: 1_795_256_582_079_548 }, { attemptId }]);
 });
 
-it("a request is never larger than the service accepts", () => {
+it("batched extend requests stay within the service's limits on body size and lock count", () => {
   const row = (name: string) => ({ name, owner: "o".repeat(128), attemptId: "a".repeat(128), ttlMs: 1000 });
   const short = extensions(Array.from({ length: 250 }, (_, i) => row(`${i}`)));
   const long = extensions(Array.from({ length: 30 }, () => row("ü".repeat(512))));

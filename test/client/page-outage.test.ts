@@ -48,7 +48,7 @@ function openPage(user: string) {
 const shows = (read: () => unknown, expected: object) =>
   vi.waitFor(() => expect(read()).toMatchObject(expected), SOON);
 
-it.each(OUTAGES)("with %s, a holder is warned while its lease runs, and keeps it", async (_, outage) => {
+it.each(OUTAGES)("a holder keeps its lock and shows an error during a brief outage (%s)", async (_, outage) => {
   const page = openPage("ann");
   const lock = page.mount(service.name(), { ttlMs: 4500, renew: true });
   await shows(lock, { status: "held" });
@@ -60,7 +60,7 @@ it.each(OUTAGES)("with %s, a holder is warned while its lease runs, and keeps it
   expect(lock().status).toBe("held");
 });
 
-it.each(OUTAGES.slice(1))("a watch and a wait go on after %s", async (_, outage) => {
+it.each(OUTAGES.slice(1))("watchers and waiters recover after an outage (%s)", async (_, outage) => {
   const name = service.name();
   const lease = await openPage("ann").client.acquire(name, { ttlMs: 60_000 });
   const [waiter, watcher] = [openPage("bob"), openPage("cyd")];
@@ -79,7 +79,7 @@ it.each(OUTAGES.slice(1))("a watch and a wait go on after %s", async (_, outage)
   await shows(() => watched, [{ holder: { user: "bob" } }]);
 });
 
-it("a 404 in place of the first answer names the URL as the cause, and a watch still goes on", async () => {
+it("a 404 on the first request is reported as a wrong URL, and watchLocks recovers afterward", async () => {
   const page = openPage("ann");
   page.answerWith(async () => new Response("not found", { status: 404 }));
   await expect(page.client.inspect(service.name())).rejects.toThrow("check that the URL");

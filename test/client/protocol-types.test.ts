@@ -10,14 +10,14 @@ type Fits<From, To, Known = From, Own = To> = From extends To
   : "does not fit";
 type Sends<Body, Schema> = Fits<Body, Schema, Schema, Body>;
 
-it("the service accepts what the client sends", () => {
+it("the client's request types match the service's request schemas", () => {
   expectTypeOf<Sends<Client.AcquireRequest, Service.AcquireRequest>>().toBeNever();
   expectTypeOf<Sends<Client.AcquireAllRequest, Service.AcquireAllRequest>>().toBeNever();
   expectTypeOf<Sends<Client.ExtendAllRequest, Service.ExtendAllRequest>>().toBeNever();
   expectTypeOf<Sends<Client.ReleaseAllRequest, Service.ReleaseAllRequest>>().toBeNever();
 });
 
-it("the service sends what the client reads", () => {
+it("the service's response types match the types that the client expects", () => {
   expectTypeOf<Fits<Service.LeaseBody, Client.LeaseBody>>().toBeNever();
   expectTypeOf<Fits<Service.QueuedAnswer, Client.QueuedAnswer>>().toBeNever();
   expectTypeOf<Fits<Service.InspectionBody, Client.InspectionBody>>().toBeNever();

@@ -21,7 +21,7 @@ const withoutStreams: typeof fetch = (url, init) =>
 it.each([
   ["a stream", globalThis.fetch],
   ["polling", withoutStreams],
-])("close() ends the user's leases, waits and watches at once, with %s", async (_, fetch) => {
+])("close() immediately ends the user's leases, waits, and watches (using %s)", async (_, fetch) => {
   const [own, awaited] = [service.name(), service.name()];
   await clientOf("bob").acquire(awaited);
   const ann = clientOf("ann", fetch);
@@ -45,7 +45,7 @@ it.each([
   expect((await service.beside.inspect(awaited)).waiting).toBe(0);
 });
 
-it("close({ until }) keeps the lock of a running function until that has ended", async () => {
+it("close({ until }) keeps a running callback's lock until the callback returns", async () => {
   const [ann, name] = [clientOf("ann"), service.name()];
   let closed: Promise<void> | undefined;
   await ann.request(name, async (lease) => {
@@ -57,7 +57,7 @@ it("close({ until }) keeps the lock of a running function until that has ended",
   expect((await service.beside.inspect(name)).holders).toEqual([]);
 });
 
-it("a closed client neither acts nor reads with its token", async () => {
+it("a closed client rejects calls and sends no requests, even for reads", async () => {
   const name = service.name();
   const network = vi.fn(fetch);
   const ann = clientOf("ann", network);
@@ -77,7 +77,7 @@ it("a closed client neither acts nor reads with its token", async () => {
   expect(network).not.toHaveBeenCalled();
 });
 
-it("a closed client does not fetch the next user's token for a lease that it has handed over", async () => {
+it("a closed client doesn't fetch a new token when extending a handed-over lease gets a 401", async () => {
   const getToken = vi.fn(() => signToken("ann"));
   let isSignedOut = false;
   const refusing: typeof fetch = async (url, init) =>
@@ -91,7 +91,7 @@ it("a closed client does not fetch the next user's token for a lease that it has
   expect(getToken).toHaveBeenCalledOnce();
 });
 
-it("a release that close() retries does not fetch the next user's token", async () => {
+it("close() doesn't fetch the next user's token when its release gets a 401", async () => {
   let user = "ann";
   const tokensFor: string[] = [];
   const getToken = () => {

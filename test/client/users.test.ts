@@ -29,7 +29,7 @@ function call(token: string, method: string, path: string, body?: object): Promi
 }
 
 describe("isHeldBy", () => {
-  it("is true only for the holder's user with the lease's fencing token, and only while it lasts", async () => {
+  it("returns true only if the user and fencing token match the current holder", async () => {
     const name = service.name();
     const server = service.client().client;
     const lease = await clientOf("ann").acquire(name, { metadata: { user: "bob" } });
@@ -41,7 +41,7 @@ describe("isHeldBy", () => {
     expect(await isHeldBy(server, name, { user: "ann", fence })).toBe(false);
   });
 
-  it("is false for a reader and for a permit, which keep no other editor out", async () => {
+  it("returns true for a write lease, but false for a read lease or a semaphore permit", async () => {
     const server = service.client().client;
     const ann = clientOf("ann");
     const isHeld = ({ name, fence }: Lease) => isHeldBy(server, name, { user: "ann", fence });
@@ -50,7 +50,7 @@ describe("isHeldBy", () => {
     expect(await isHeld(await ann.readWrite(service.name()).write.acquire())).toBe(true);
   });
 
-  it("tells the users of two issuers apart, and does not guess which one is meant", async () => {
+  it("distinguishes users by issuer, and requires the issuer option if there are several", async () => {
     const name = service.name();
     const server = service.client({ tenant: "shop" }).client;
     const { fence } = await clientOf("ann", { issuer: STAFF }).acquire(name);
@@ -59,7 +59,7 @@ describe("isHeldBy", () => {
     expect(await isHeldBy(server, name, { user: "ann", fence, issuer: GUESTS })).toBe(false);
   });
 
-  it("refuses a missing user, which would match the holder of an API key", async () => {
+  it("rejects if user is missing or fence isn't a number", async () => {
     const name = service.name();
     const server = service.client().client;
     const { fence } = await server.acquire(name);
@@ -69,7 +69,7 @@ describe("isHeldBy", () => {
     );
   });
 
-  it("knows the user for as long as a longer lease lasts", async () => {
+  it("extending a lease also extends the stored record of its user", async () => {
     const before = new Set(await callerKeys());
     const lease = await clientOf("ann", { seconds: 3600 }).acquire(service.name(), { ttlMs: 10_000 });
     const [key = ""] = (await callerKeys()).filter((key) => !before.has(key));
@@ -84,7 +84,7 @@ describe("isHeldBy", () => {
   const callerKeys = async () => (await service.gateway.command("KEYS", "*:svc:caller:*")) as string[];
 });
 
-it("an inspection names the users and the keys that wait", async () => {
+it("inspecting a lock identifies its holder and waiters by user or API key label", async () => {
   const name = service.name();
   const created = await call(KEY, "POST", "keys", { label: "importer", scopes: ["locks:acquire"] });
   const { key } = (await created.json()) as { key: string };
@@ -97,10 +97,10 @@ it("an inspection names the users and the keys that wait", async () => {
   });
 });
 
-describe("locks:take-over", () => {
+describe("the locks:take-over scope", () => {
   const scope = "locks:acquire locks:take-over";
 
-  it("is needed to take a lock away, and the error says so", async () => {
+  it("is required to steal a lock, and the error names the missing scope", async () => {
     const name = service.name();
     const first = await clientOf("ann").acquire(name);
     await expect(clientOf("bob").acquire(name, { steal: true })).rejects.toThrow(
@@ -111,7 +111,7 @@ describe("locks:take-over", () => {
     await expect(first.extend()).rejects.toMatchObject({ reason: "taken" });
   });
 
-  it("allows neither other prefixes, nor breaking locks, nor keys", async () => {
+  it("doesn't allow stealing outside the token's prefixes, forceRelease(), or creating API keys", async () => {
     const client = clientOf("bob", { scope, prefixes: ["mine:"] });
     await expect(client.acquire("theirs:1", { steal: true })).rejects.toThrow("cannot access this lock name");
     await expect(client.forceRelease("mine:1")).rejects.toThrow("requires the locks:admin scope");
@@ -120,10 +120,10 @@ describe("locks:take-over", () => {
   });
 });
 
-describe("nothing that a JWT creates outlives it", () => {
+describe("limits set by a JWT's expiry", () => {
   const scope = "locks:acquire locks:read locks:admin";
 
-  it("a key expires with it, and cannot be given a later expiry", async () => {
+  it("an API key created with a JWT can't expire later than the JWT", async () => {
     const token = await signToken("ann", { scope, seconds: 60 });
     const wanted = { label: "mine", scopes: ["locks:admin"] };
     const { expiresAt } = (await (await call(token, "POST", "keys", wanted)).json()) as { expiresAt: number };
@@ -131,7 +131,7 @@ describe("nothing that a JWT creates outlives it", () => {
     expect((await call(token, "POST", "keys", { ...wanted, expiresAt: expiresAt + 1 })).status).toBe(403);
   });
 
-  it("a lease can be taken or extended until five minutes after it, and no longer", async () => {
+  it("a lease can't be acquired or extended to more than five minutes past the JWT's expiry", async () => {
     const client = clientOf("ann", { seconds: 30 });
     const ttlMs = 360_000;
     const tooLong = { code: "unauthorized", message: expect.stringContaining("outlast the auth token") };
@@ -148,7 +148,7 @@ describe("nothing that a JWT creates outlives it", () => {
     expect(await lease.release()).toBe("released");
   });
 
-  it("a long lease goes on with the next token when its own is nearly over", async () => {
+  it("the client fetches a new JWT to extend a lease beyond the current JWT's limit", async () => {
     const lifetimes = [60, 3600];
     const getToken = () => signToken("ann", { seconds: lifetimes.shift() ?? 0 });
     const lease = await service.client({ getToken }).client.acquire(service.name());
@@ -156,7 +156,7 @@ describe("nothing that a JWT creates outlives it", () => {
     expect(lease.remainingMs()).toBeGreaterThan(3_000_000);
   });
 
-  it("the key that it creates cannot take a longer lease either", async () => {
+  it("an API key created with a JWT can't acquire a lease that lasts far beyond the JWT", async () => {
     const token = await signToken("ann", { scope, seconds: 60 });
     const created = await call(token, "POST", "keys", { label: "mine", scopes: ["locks:acquire"] });
     const { key } = (await created.json()) as { key: string };
@@ -165,19 +165,19 @@ describe("nothing that a JWT creates outlives it", () => {
     expect((await acquire(60_000)).status).toBe(200);
   });
 
-  it("an issuer's maxTtlMs allows longer leases on purpose", async () => {
+  it("an issuer's maxTtlMs allows leases that outlast the JWT", async () => {
     const client = clientOf("ann", { issuer: GUESTS, seconds: 30 });
     const lease = await client.acquire(service.name(), { ttlMs: 3_600_000 });
     expect(lease.remainingMs()).toBeGreaterThan(3_000_000);
   });
 
-  it("its user can still revoke a permanent key", async () => {
+  it("an admin JWT can still revoke an API key that never expires", async () => {
     const created = await call(KEY, "POST", "keys", { label: "old", scopes: ["locks:read"] });
     const { id } = (await created.json()) as { id: string };
     expect((await call(await signToken("ann", { scope }), "DELETE", `keys/${id}`)).status).toBe(204);
   });
 
-  it("its streams end", async () => {
+  it("event, watch, and wake-up streams close when the JWT expires", async () => {
     const token = await signToken("ann", { seconds: 4 });
     const responses = await Promise.all([
       call(token, "GET", "events"),
@@ -190,7 +190,7 @@ describe("nothing that a JWT creates outlives it", () => {
   });
 });
 
-it("the client passes on why the service refuses a token", async () => {
+it("the client's error includes the service's reason for rejecting a token", async () => {
   const client = clientOf("ann", { scope: "openid" });
   await expect(client.acquire(service.name())).rejects.toThrow(
     "The token needs a scope that this service accepts",

@@ -38,7 +38,7 @@ function countingStreams() {
   return { counting, open: () => streams.filter(({ signal }) => !signal.aborted).map(({ path }) => path) };
 }
 
-it("shows who holds and who waits, through a handover, without joining the queue", async () => {
+it("watchLocks reports the holder and waiters as a lock changes hands, without joining the queue", async () => {
   const [name, other] = [service.name(), service.name()];
   const { shows } = watch(clientOf("bob"), [name, other]);
   await shows([
@@ -57,7 +57,7 @@ it("shows who holds and who waits, through a handover, without joining the queue
   await shows([{ status: "free", holder: undefined }, {}]);
 });
 
-it("says who took a lock over", async () => {
+it("watchLocks marks a holder that stole the lock with tookOver", async () => {
   const name = service.name();
   const ann = clientOf("ann");
   await ann.acquire(name);
@@ -67,13 +67,13 @@ it("says who took a lock over", async () => {
   await shows([{ holder: { user: "bob", tookOver: true } }]);
 });
 
-it("a token sees only its own prefixes, and another name does not stop the list", async () => {
+it("watchLocks reports unauthorized for a name outside the token's prefixes, and shows the rest", async () => {
   await clientOf("ann").acquire("theirs:1");
   const { shows } = watch(clientOf("bob", { prefixes: ["mine:"] }), ["theirs:1", "mine:1"]);
   await shows([{ status: "unknown", holders: [], error: { code: "unauthorized" } }, { status: "free" }]);
 });
 
-it("all watches and waits of a client share one stream, which ends with the last of them", async () => {
+it("a client's watches and waits share one stream, which closes when the last one ends", async () => {
   const [first, second, awaited] = [service.name(), service.name(), service.name()];
   const { counting, open } = countingStreams();
   const bob = clientOf("bob", {}, counting);
@@ -90,7 +90,7 @@ it("all watches and waits of a client share one stream, which ends with the last
   await vi.waitFor(() => expect(open()).toEqual([]), AT_ONCE);
 });
 
-it("a token that may not read still gets its wake-ups", async () => {
+it("a waiter still uses the wake-up stream if watchLocks fails for lack of the locks:read scope", async () => {
   const name = service.name();
   const { counting, open } = countingStreams();
   const bob = clientOf("bob", { scope: "locks:acquire" }, counting);
@@ -103,7 +103,7 @@ it("a token that may not read still gets its wake-ups", async () => {
   await turn;
 });
 
-it("polls while no stream can be opened, and shows no old state while it is offline", async () => {
+it("watchLocks polls if it can't open a stream, and reports unknown while offline", async () => {
   const name = service.name();
   let isOffline = false;
   const withoutStreams: typeof fetch = (url, init) =>
@@ -118,19 +118,19 @@ it("polls while no stream can be opened, and shows no old state while it is offl
   await shows([{ status: "free" }]);
 });
 
-it("polls behind a proxy that holds streams back", async () => {
+it("watchLocks polls if a proxy buffers the stream", async () => {
   const holdingBack: typeof fetch = (url, init) =>
     String(url).endsWith("/watch") ? Promise.resolve(new Response(new ReadableStream())) : fetch(url, init);
   await watch(clientOf("bob", {}, holdingBack), [service.name()]).shows([{ status: "free" }]);
 });
 
-it("watches more names than fit into one request", async () => {
+it("watchLocks handles more names than fit in one request", async () => {
   const names = Array.from({ length: 1500 }, (_, i) => `a-long-list:${i}`);
   await clientOf("ann").acquire("a-long-list:1499");
   await watch(clientOf("bob"), names).shows(names.map((_, i) => ({ status: i === 1499 ? "held" : "free" })));
 });
 
-it("refuses a name that no lock can have, before any request", () => {
+it("watchLocks throws synchronously for invalid lock names", () => {
   for (const names of [[""], ["\ud800"], "document:1"])
     expect(() => watchLocks(clientOf("bob"), names as string[], () => {})).toThrow(/name/);
 });

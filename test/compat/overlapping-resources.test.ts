@@ -24,7 +24,7 @@ const classes: Record<string, Buy> = {
 const delayedFetch: typeof fetch = (input, init) =>
   sleep(systemClock, ROUND_TRIP_MS).then(() => fetch(input, init));
 
-onEveryEngine("overlapping baskets with the default settings", (fixture) => {
+onEveryEngine("concurrent checkouts that lock overlapping sets of items, with default settings", (fixture) => {
   describe.each(Object.entries(classes))("the replacement for %s", (_, buy) => {
     // Each letter is an item.
     it.each([
@@ -33,7 +33,7 @@ onEveryEngine("overlapping baskets with the default settings", (fixture) => {
       ["a cycle", "ab bc ca ab bc ca ab bc ca ab bc ca"],
       ["three of five items", "abc cde ade bce abd bcd ace bde abe acd abc cde"],
       ["mixed sizes", "a abc bd c acd b ab d bcd cd ad bc"],
-    ])("serves 12 of 12 baskets with %s, and never shares an item", async (_shape, baskets) => {
+    ])("completes all 12 checkouts with no item held twice, for baskets with %s", async (_shape, baskets) => {
       const shop = fixture.name();
       const inUse = new Set<string>();
       const purchases = baskets.split(" ").map((basket) => {
@@ -50,7 +50,7 @@ onEveryEngine("overlapping baskets with the default settings", (fixture) => {
     });
 
     it.each([50, 300])(
-      "serves a basket whose items are both in constant demand (%i ms each)",
+      "acquires two items that other clients keep locking for %i ms at a time",
       async (holdMs) => {
         const items = [fixture.name(), fixture.name()];
         const newClient = () => fixture.client({ fetch: delayedFetch }).locks;

@@ -29,9 +29,9 @@ const packages = {
 
 const once = { retryCount: 0 };
 
-besideRedis("redlock 4's documentation", (side) => {
+besideRedis("compatibility with redlock 4", (side) => {
   describe.each(Object.entries(packages))("%s", (_, { Redlock, make }) => {
-    it("takes a number as a resource, and retries without limit for Infinity", async () => {
+    it("accepts a numeric resource, and keeps retrying if retryCount is Infinity", async () => {
       const id = Math.floor(Math.random() * 1e12);
       await make(side).lock(String(id), 300);
       const patient = make(side, { retryCount: Number.POSITIVE_INFINITY, retryDelay: 20.5 });
@@ -41,7 +41,7 @@ besideRedis("redlock 4's documentation", (side) => {
       await lock.unlock();
     });
 
-    it("the example with promises: lock, extend, unlock", async () => {
+    it("locks, extends, and unlocks with the promise API", async () => {
       const redlock = make(side);
       const resource = side.name();
       const started = Date.now();
@@ -56,7 +56,7 @@ besideRedis("redlock 4's documentation", (side) => {
       await (await make(side, once).acquire([resource], 1000)).unlock();
     });
 
-    it("the example with callbacks", async () => {
+    it("locks, reports a busy resource, and unlocks with the callback API", async () => {
       const redlock = make(side, once);
       const resource = side.name();
       const called = await new Promise<unknown[]>((resolve) => {
@@ -69,7 +69,7 @@ besideRedis("redlock 4's documentation", (side) => {
       expect(called).toEqual([null, expect.any(Redlock.LockError), null]);
     });
 
-    it("a busy resource is a LockError with the number of tries, and no clientError", async () => {
+    it("rejects with a LockError that has the attempt count, and emits no clientError, for a busy resource", async () => {
       const redlock = make(side, { retryCount: 2, retryDelay: 20 });
       const heard = vi.fn();
       redlock.on("clientError", heard);
@@ -86,7 +86,7 @@ besideRedis("redlock 4's documentation", (side) => {
       await redlock.release(lock);
     });
 
-    it("options of one call apply only to it", async () => {
+    it("lockWithOptions() overrides the retry options for that call only", async () => {
       const redlock = make(side, { retryCount: 0 });
       const resource = side.name();
       await redlock.lock(resource, 300);
@@ -101,7 +101,7 @@ besideRedis("redlock 4's documentation", (side) => {
       await expect(lock.extend(1000)).rejects.toBeInstanceOf(Redlock.LockError);
     });
 
-    it("emits clientError, and has quit", async () => {
+    it("supports once() and emit() for clientError, and quit()", async () => {
       const redlock = make(side);
       const heard = vi.fn();
       redlock.once("clientError", heard);
@@ -111,7 +111,7 @@ besideRedis("redlock 4's documentation", (side) => {
     });
   });
 
-  it("an unreachable client is a clientError, and the LockError does not report a busy lock", async () => {
+  it("emits clientError and rejects with an unavailable LockError if the database is unreachable", async () => {
     const away = () => Promise.reject(new TypeError("fetch failed"));
     const redlock = new Facade([restStore({ url: "https://store.invalid", token: "x", fetch: away })], once);
     const heard = vi.fn();
@@ -133,7 +133,7 @@ besideRedis("redlock 4's documentation", (side) => {
     }
   });
 
-  it("P12 errors about wrong arguments are rethrown", async () => {
+  it("P12 invalid arguments fail with an argument error", async () => {
     const redlock = packages.facade.make(side);
     await expect(redlock.lock("", 1000)).rejects.toMatchObject({ code: "invalid-argument" });
     await expect(redlock.lock("x", 1)).rejects.toMatchObject({ code: "invalid-argument" });

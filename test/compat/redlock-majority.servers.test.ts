@@ -26,7 +26,7 @@ besideRedis("redlock over three servers", (first) => {
   });
 
   describe.each(Object.entries({ original, facade }))("%s", (_, make) => {
-    it("a majority decides, and every server votes", async () => {
+    it("acquires with votes from all three servers and a quorum size of two, and excludes other callers", async () => {
       const lock = await make().acquire([name], 5000);
       const [votes] = await Promise.all(lock.attempts);
       expect(votes).toMatchObject({ membershipSize: 3, quorumSize: 2 });
@@ -36,7 +36,7 @@ besideRedis("redlock over three servers", (first) => {
       await (await make(quick).acquire([name], 5000)).release();
     });
 
-    it("two concurrent calls: one gets the lock, and the other one afterwards", async () => {
+    it("concurrent using() calls run one at a time", async () => {
       let inside = 0;
       const work = (redlock: ReturnType<typeof make>) =>
         redlock.using([name], 5000, async () => {
@@ -48,7 +48,7 @@ besideRedis("redlock over three servers", (first) => {
       await Promise.all([work(make(patient)), work(make(patient)), work(make(patient))]);
     });
 
-    it("a server that does not answer causes no delay", async () => {
+    it("one unresponsive server doesn't delay acquire, extend, or release", async () => {
       const redlock = make(quick);
       await (await redlock.acquire([first.name()], 5000)).release();
       await second.server.kill("SIGSTOP");
@@ -60,7 +60,7 @@ besideRedis("redlock over three servers", (first) => {
     });
   });
 
-  it("if two servers do not answer, the error is unavailable, and the grant of the third is released", async () => {
+  it("rejects with unavailable if two servers don't respond, and the lock can be acquired afterward", async () => {
     const redlock = facade(quick);
     await (await redlock.acquire([first.name()], 5000)).release();
     await Promise.all([second, third].map(({ server }) => server.kill("SIGSTOP")));
@@ -71,7 +71,7 @@ besideRedis("redlock over three servers", (first) => {
     await next.release();
   });
 
-  it("a late vote is released", async () => {
+  it("releases a server's grant that arrives after the acquire has failed", async () => {
     const held = await on(first, second).acquire([name], 20_000);
     third.gateway.faults.inject({ action: "delay-reply", delayMs: 200 });
     const error = await facade(quick)
@@ -84,7 +84,7 @@ besideRedis("redlock over three servers", (first) => {
     await held.release();
   });
 
-  it("a failed try does not block the next one", async () => {
+  it("a failed attempt releases its partial grant, so the next attempt can get it again", async () => {
     const held = await on(second, third).acquire([name], 20_000);
     const settings = { retryCount: 2, retryDelay: 10, retryJitter: 5 };
     const error = await facade(settings)
@@ -97,7 +97,7 @@ besideRedis("redlock over three servers", (first) => {
     await held.release();
   });
 
-  it("P5 if the majority is lost, the signal aborts before another client can have one", async () => {
+  it("P5 the signal aborts within about one TTL of losing the majority, but not if one server stops", async () => {
     const [begun, over] = [gate(), gate()];
     let endedAt = 0;
     const working = facade().using([name], 700, async (signal) => {

@@ -25,18 +25,18 @@ const packages = {
   },
 };
 
-besideRedis("redlock's documentation", (side) => {
+besideRedis("compatibility with redlock 5", (side) => {
   describe.each(Object.entries(packages))("%s", (_, { make, ExecutionError, ResourceLockedError }) => {
     const something = () => new Promise((resolve) => setTimeout(resolve, 5));
 
-    it("the configuration of the documentation is accepted", () => {
+    it("accepts the settings from redlock's documentation", () => {
       const settings = { driftFactor: 0.01, retryCount: 10, retryDelay: 200, retryJitter: 200 };
       const redlock = make(side, { ...settings, automaticExtensionThreshold: 500 });
       expect(redlock.settings).toMatchObject(settings);
       expect(redlock.clients.size).toBe(1);
     });
 
-    it("the example of using: returns the result of the routine, and releases", async () => {
+    it("using() holds the lock during the callback, returns its result, and releases the lock", async () => {
       const redlock = make(side);
       const [senderId, recipientId] = [side.name(), side.name()];
       const given = await redlock.using([senderId, recipientId], 5000, async (signal) => {
@@ -49,7 +49,7 @@ besideRedis("redlock's documentation", (side) => {
       await (await redlock.acquire([recipientId, senderId], 1000, { retryCount: 0 })).release();
     });
 
-    it("takes numbers as resources, and retries without limit for Infinity", async () => {
+    it("accepts numeric resources, and keeps retrying if retryCount is Infinity", async () => {
       const id = Math.floor(Math.random() * 1e12);
       await make(side).acquire([String(id)], 300);
       const patient = make(side, { retryCount: Number.POSITIVE_INFINITY, retryDelay: 20.5 });
@@ -60,7 +60,7 @@ besideRedis("redlock's documentation", (side) => {
       });
     });
 
-    it("using rethrows the error of the routine, and releases", async () => {
+    it("using() rethrows the callback's error and releases the lock", async () => {
       const redlock = make(side);
       const name = side.name();
       const failing = redlock.using([name], 5000, { retryCount: 5 }, async () => {
@@ -70,7 +70,7 @@ besideRedis("redlock's documentation", (side) => {
       await (await redlock.acquire([name], 1000, { retryCount: 0 })).release();
     });
 
-    it("using extends the lock while the routine runs", async () => {
+    it("using() extends the lock while the callback runs", async () => {
       const redlock = make(side, { automaticExtensionThreshold: 300 });
       const name = side.name();
       await redlock.using([name], 500, async (signal) => {
@@ -80,7 +80,7 @@ besideRedis("redlock's documentation", (side) => {
       });
     });
 
-    it("the example of acquire, extend and release", async () => {
+    it("acquire(), extend(), and release() update the lock's expiration", async () => {
       const redlock = make(side);
       const resource = side.name();
       const started = Date.now();
@@ -101,7 +101,7 @@ besideRedis("redlock's documentation", (side) => {
       await (await redlock.acquire([resource], 1000, { retryCount: 0 })).release();
     });
 
-    it("attempts contain the vote of each client", async () => {
+    it("the attempts property lists each client's vote", async () => {
       const redlock = make(side);
       const name = side.name();
       const lock = await redlock.acquire([name], 5000);
@@ -117,7 +117,7 @@ besideRedis("redlock's documentation", (side) => {
       expect((await lock.release()).attempts).toHaveLength(1);
     });
 
-    it("the example of the error event: a busy resource can be distinguished, and nothing else is reported", async () => {
+    it("the error event emits only ResourceLockedError for a busy resource", async () => {
       const redlock = make(side, { retryCount: 0 });
       const heard: Error[] = [];
       const logged: Error[] = [];
@@ -134,7 +134,7 @@ besideRedis("redlock's documentation", (side) => {
       await lock.release();
     });
 
-    it("a busy lock has the message by which programs recognize it", async () => {
+    it("acquire() rejects with redlock's exact ExecutionError message for a busy lock", async () => {
       const [redlock, name] = [make(side, { retryCount: 0 }), side.name()];
       await redlock.acquire([name], 5000);
       expect(await redlock.acquire([name], 1000).catch(String)).toBe(
@@ -142,7 +142,7 @@ besideRedis("redlock's documentation", (side) => {
       );
     });
 
-    it("retries as often as the settings say, and without a limit with -1", async () => {
+    it("retries until the holder's lock expires if retryCount is high enough or -1", async () => {
       const name = side.name();
       for (const settings of [{ retryCount: 100, retryDelay: 20, retryJitter: 10 }, { retryCount: -1 }]) {
         const lock = await make(side).acquire([name], 300);
@@ -158,7 +158,7 @@ besideRedis("redlock's documentation", (side) => {
       await expect(lock.extend(1000)).rejects.toBeInstanceOf(ExecutionError);
     });
 
-    it("if a server is down for a moment, acquire waits as long as the settings say", async () => {
+    it("acquire() retries through a brief server outage", async () => {
       const redlock = make(side, { retryCount: 50, retryDelay: 100 });
       await side.server.kill();
       const acquiring = redlock.acquire([side.name()], 5000);
@@ -169,10 +169,10 @@ besideRedis("redlock's documentation", (side) => {
     });
   });
 
-  describe("improvements of the replacement", () => {
+  describe("improvements over the original redlock", () => {
     const make = packages.facade.make;
 
-    it("P5 the server stops answering: the signal aborts before the expiry, and error is the cause", async () => {
+    it("P5 using() aborts its signal with a lost error if the server stops responding", async () => {
       const started = performance.now();
       const [begun, over] = [gate(), gate()];
       let reason: Error | undefined;
@@ -200,7 +200,7 @@ besideRedis("redlock's documentation", (side) => {
       expect(performance.now() - started).toBeLessThan(500);
     });
 
-    it("busy, unavailable and lost have different codes", async () => {
+    it("errors have the code timeout, lost, or unavailable, depending on the cause", async () => {
       const redlock = make(side, { retryCount: 0 });
       const name = side.name();
       const lock = await redlock.acquire([name], 5000);
@@ -213,7 +213,7 @@ besideRedis("redlock's documentation", (side) => {
       await expect(gone.acquire([name], 5000)).rejects.toMatchObject({ code: "unavailable" });
     });
 
-    it("if a store is down for a moment, extend and release wait, too", async () => {
+    it("extend() and release() retry through a brief outage", async () => {
       const redlock = make(side);
       const name = side.name();
       let lock = await redlock.acquire([name], 10_000);
@@ -229,7 +229,7 @@ besideRedis("redlock's documentation", (side) => {
       expect((await side.locks().inspect(name)).held).toBe(false);
     });
 
-    it("waiters are served in order", async () => {
+    it("waiters acquire the lock in FIFO order", async () => {
       const name = side.name();
       const lock = await make(side).acquire([name], 5000);
       const order: number[] = [];
@@ -247,7 +247,7 @@ besideRedis("redlock's documentation", (side) => {
       expect(order).toEqual([0, 1, 2, 3, 4]);
     });
 
-    it("P12 invalid arguments are refused before any request", async () => {
+    it("P12 invalid arguments fail with invalid-argument", async () => {
       const code = { code: "invalid-argument" };
       expect(() => new Facade([])).toThrow(expect.objectContaining(code));
       expect(() => new Facade([side.redis() as never])).toThrow(/ioredisStore\(client\)/);

@@ -11,13 +11,13 @@ import { about } from "../support/keys.ts";
 const once = { attempts: 1, delay: 1 };
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
-onEveryEngine("improvements of the replacement for @upstash/lock", (f) => {
+onEveryEngine("improvements over the original @upstash/lock", (f) => {
   const client = () => new Redis({ url: f.gateway.url, token: TOKEN, enableTelemetry: false });
   const lockOf = (id: string, config: { lease?: number; retry?: typeof once } = {}) =>
     new Lock({ id, redis: client(), ...config });
   const endOf = async (id: string) => (await f.client().locks.inspect(id)).holders[0]?.expiresAt ?? 0;
 
-  it("P3 if the first reply is lost, the lock is acquired all the same, and can be released", async () => {
+  it("P3 acquire() succeeds if its first reply is lost, and the lock can be released", async () => {
     const id = f.name();
     f.gateway.faults.inject({ action: "drop-reply", when: about(id) });
     const lock = lockOf(id);
@@ -26,7 +26,7 @@ onEveryEngine("improvements of the replacement for @upstash/lock", (f) => {
     expect((await f.client().locks.inspect(id)).held).toBe(false);
   });
 
-  it("if the database is down for as long as the original's client retries, acquire waits", async () => {
+  it("acquire(), extend(), and release() retry through a two-second outage", async () => {
     const id = f.name();
     const lock = lockOf(id);
     const away = async (work: () => Promise<boolean>) => {
@@ -40,7 +40,7 @@ onEveryEngine("improvements of the replacement for @upstash/lock", (f) => {
     await away(() => lock.release());
   });
 
-  it("extends by any number of milliseconds, and once if the reply is lost", async () => {
+  it("extend() has millisecond precision, and applies only once if its reply is lost", async () => {
     const id = f.name();
     const lock = lockOf(id);
     await lock.acquire();
@@ -53,14 +53,14 @@ onEveryEngine("improvements of the replacement for @upstash/lock", (f) => {
     await lock.release();
   });
 
-  it("an expired lock cannot be extended, by however little", async () => {
+  it("extend() returns false for an expired lock, even for 1 ms", async () => {
     const lock = lockOf(f.name(), { lease: 100 });
     await lock.acquire();
     await pause(100);
     expect(await lock.extend(1)).toBe(false);
   });
 
-  it("a lock from the queue is extended from its requested lease", async () => {
+  it("extend() adds to the full lease duration of a lock that was acquired after waiting", async () => {
     const id = f.name();
     const [first, second] = [lockOf(id), lockOf(id)];
     await first.acquire();
@@ -73,7 +73,7 @@ onEveryEngine("improvements of the replacement for @upstash/lock", (f) => {
     await second.release();
   });
 
-  it("one attempt is one request, without a pause after it", async () => {
+  it("acquire() with one attempt returns false without waiting for the retry delay", async () => {
     const id = f.name();
     await lockOf(id).acquire();
     const other = lockOf(id, { retry: { attempts: 1, delay: 5000 } });
@@ -82,7 +82,7 @@ onEveryEngine("improvements of the replacement for @upstash/lock", (f) => {
     expect(performance.now() - started).toBeLessThan(2500);
   });
 
-  it("network time does not count as a try: a distant database is not treated as unavailable", async () => {
+  it("acquires and releases with the default retry settings over a 210 ms round trip", async () => {
     const id = f.name();
     const [holder, other] = [lockOf(id), lockOf(id)];
     f.gateway.faults.latency({ requestMs: 105, replyMs: 105 });
@@ -92,7 +92,7 @@ onEveryEngine("improvements of the replacement for @upstash/lock", (f) => {
     expect(await other.acquire()).toBe(true);
   });
 
-  it("an unavailable database throws, unlike a busy lock", async () => {
+  it("acquire() rejects with unavailable instead of returning false if the database is unreachable", async () => {
     const away = () => Promise.reject(new TypeError("fetch failed"));
     const lock = new Lock({
       id: "x",
@@ -103,7 +103,7 @@ onEveryEngine("improvements of the replacement for @upstash/lock", (f) => {
     expect(await lock.getStatus()).toBe("FREE");
   });
 
-  it("a release without an answer can be repeated", async () => {
+  it("release() can be called again after it rejects with unavailable", async () => {
     const id = f.name();
     const lock = new Lock({
       id,
@@ -117,7 +117,7 @@ onEveryEngine("improvements of the replacement for @upstash/lock", (f) => {
     expect(await lock.release()).toBe(true);
   });
 
-  it("accepts the client, its URL and token, a store or locks, and they exclude each other", async () => {
+  it("locks exclude each other whether redis is a client, a URL and token, a store, or a Locks object", async () => {
     const rest = { url: f.gateway.url, token: TOKEN };
     const sources: LockSource[] = [
       client(),
@@ -138,12 +138,12 @@ onEveryEngine("improvements of the replacement for @upstash/lock", (f) => {
 });
 
 it.each([
-  ["nothing", undefined],
-  ["a URL for TCP", { url: "rediss://x.example" }, /ioredisStore/],
+  ["undefined", undefined],
+  ["a TCP URL", { url: "rediss://x.example" }, /ioredisStore/],
   ["an ioredis client", { evalsha() {}, pipeline() {}, status: "ready" }],
-  ["a test's fake client", { set() {}, eval() {} }, /memoryStore\(\) from holdfast\/memory/],
-  ["a client with a requester of its own", new Redis({ request: async () => ({}) as never })],
-])("P12 %s is refused, and the error names what to pass", (_, redis, text = /upstashStore\(client\)/) => {
+  ["a mock client", { set() {}, eval() {} }, /memoryStore\(\) from holdfast\/memory/],
+  ["a client with a custom requester", new Redis({ request: async () => ({}) as never })],
+])("P12 the constructor throws and suggests an alternative if the redis option is %s", (_, redis, text = /upstashStore\(client\)/) => {
   expect(() => new Lock({ id: "x", redis: redis as never })).toThrow(
     expect.objectContaining({
       code: "invalid-argument",
@@ -159,7 +159,7 @@ it.each([
   { retry: { delay: -1 } },
   { retry: { tries: 1 } },
   { id: "" },
-])("P12 config %j is refused at once", (config) => {
+])("P12 the constructor throws invalid-argument for the config %j", (config) => {
   const redis = { url: "http://127.0.0.1:1", token: "x" };
   expect(() => new Lock({ id: "x", redis, ...config } as never)).toThrow(
     expect.objectContaining({ code: "invalid-argument" }),

@@ -6,7 +6,7 @@ import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 
 /** Checks the documented examples and behavior of @upstash/lock against both the original and the replacement. */
 
-onEveryEngine("@upstash/lock's documentation", (f) => {
+onEveryEngine("compatibility with @upstash/lock", (f) => {
   type Config = { lease?: number; retry?: { attempts: number; delay: number } };
 
   const redis = () => new Redis({ url: f.gateway.url, token: TOKEN, enableTelemetry: false });
@@ -17,7 +17,7 @@ onEveryEngine("@upstash/lock's documentation", (f) => {
   };
 
   describe.each(Object.entries(makers))("%s", (_, make) => {
-    it("the example: acquire, the critical section, release", async () => {
+    it("the documented acquire and release example runs one critical section at a time", async () => {
       const id = f.name();
       let inside = 0;
       const criticalSection = async () => {
@@ -39,7 +39,7 @@ onEveryEngine("@upstash/lock's documentation", (f) => {
       expect(outcomes).toContain("done");
     });
 
-    it("returns false while another object holds the lock, and true after its release", async () => {
+    it("acquire() returns false while another instance holds the lock, and true after its release", async () => {
       const id = f.name();
       const [first, second] = [make(id), make(id)];
       const once = { retry: { attempts: 1, delay: 1 } };
@@ -51,14 +51,14 @@ onEveryEngine("@upstash/lock's documentation", (f) => {
       expect(second.id).toBe(id);
     });
 
-    it("of twenty concurrent calls with one try, one acquires the lock", async () => {
+    it("exactly one of 20 concurrent single-attempt calls acquires the lock", async () => {
       const id = f.name();
       const locks = Array.from({ length: 20 }, () => make(id, { retry: { attempts: 1, delay: 1 } }));
       const acquired = await Promise.all(locks.map((lock) => lock.acquire()));
       expect(acquired.filter(Boolean)).toHaveLength(1);
     });
 
-    it("retries as configured in the constructor or the call, and gets a lock that is released meanwhile", async () => {
+    it("acquire() retries until the lock is free, with retry options from the constructor or the call", async () => {
       const id = f.name();
       const holder = make(id);
       await holder.acquire();
@@ -70,7 +70,7 @@ onEveryEngine("@upstash/lock's documentation", (f) => {
       expect(await Promise.all(waiting)).toEqual([true, true]);
     });
 
-    it("a loop that retries until it has the lock can release it", async () => {
+    it("release() works after several failed acquire() calls and a successful one", async () => {
       const id = f.name();
       await make(id, { lease: 600 }).acquire();
       const lock = make(id);
@@ -81,7 +81,7 @@ onEveryEngine("@upstash/lock's documentation", (f) => {
       expect(await make(id).acquire()).toBe(true);
     });
 
-    it("an object that was refused releases nothing, not even its own earlier lock", async () => {
+    it("release() returns false after a failed acquire(), even if the same instance acquired earlier", async () => {
       const id = f.name();
       const shared = make(id);
       expect([await shared.acquire(), await shared.acquire()]).toEqual([true, false]);
@@ -89,7 +89,7 @@ onEveryEngine("@upstash/lock's documentation", (f) => {
       expect(await make(id).acquire()).toBe(false);
     });
 
-    it("takes a number as its id, endless attempts, and a delay with a fraction", async () => {
+    it("accepts a numeric id, infinite attempts, and a fractional delay", async () => {
       const id = Math.floor(Math.random() * 1e12);
       await make(String(id), { lease: 300 }).acquire();
       const lock = make(id as never, { retry: { attempts: Number.POSITIVE_INFINITY, delay: 20.5 } });
@@ -97,7 +97,7 @@ onEveryEngine("@upstash/lock's documentation", (f) => {
       expect(await make(String(id)).acquire()).toBe(false);
     });
 
-    it("an expired lock is free for others", async () => {
+    it("an expired lock can be acquired by others, and can't be extended or released", async () => {
       const id = f.name();
       const lock = make(id, { lease: 150 });
       expect(await lock.getStatus()).toBe("FREE");
@@ -109,7 +109,7 @@ onEveryEngine("@upstash/lock's documentation", (f) => {
       expect(await lock.release()).toBe(false);
     });
 
-    it("an extended lock outlives its first lease", async () => {
+    it("an extended lock is still held after its original lease duration", async () => {
       const lock = make(f.name(), { lease: 600 });
       await lock.acquire();
       expect(await lock.extend(2000)).toBe(true);

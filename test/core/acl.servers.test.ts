@@ -75,13 +75,13 @@ const uses: Record<string, (locks: Locks, name: string) => Promise<unknown>> = {
   },
 };
 
-onRealEngine("a token with the documented rights", (f) => {
+onRealEngine("a token with the documented Redis ACL permissions", (f) => {
   const restrict = (...rules: string[]) => f.gateway.command("ACL", "SETUSER", "default", ...rules, ...OWN);
   const without = (rule: string) => restrict(...documented.filter((other) => other !== rule));
   afterEach(() => restrict(...EVERYTHING));
 
   describe.each(Object.entries(stores))("%s", (_, storeOf) => {
-    it("every kind of lock works with the documented rights", async () => {
+    it("every kind of lock works with the documented permissions", async () => {
       await restrict(...documented);
       for (const [kind, use] of Object.entries(uses)) {
         // Use a new client each time, so it has to redetect server capabilities.
@@ -92,7 +92,7 @@ onRealEngine("a token with the documented rights", (f) => {
       await subscribe?.("holdfast:wake:x", () => {}, AbortSignal.timeout(1000));
     });
 
-    it("isFirst works with four of those rights", async () => {
+    it("isFirst needs only the EVAL, EVALSHA, GET, and SET commands", async () => {
       const rights = ["+eval", "+evalsha", "+get", "+set"];
       expect(documented).toEqual(expect.arrayContaining(rights));
       await restrict(...documented.filter((rule) => !rule.startsWith("+") || rights.includes(rule)));
@@ -101,7 +101,7 @@ onRealEngine("a token with the documented rights", (f) => {
     });
 
     it.each(["+eval", "+evalsha", "+time", "+set", "~holdfast:*"])(
-      "without %s, acquire rejects with unauthorized, without a retry and without a secret in the error",
+      "without %s, acquire rejects with unauthorized, and the error contains no secrets",
       async (rule) => {
         const locks = createLocks({ store: storeOf(f.gateway) });
         await f.gateway.command("SCRIPT", "FLUSH");
@@ -115,7 +115,7 @@ onRealEngine("a token with the documented rights", (f) => {
       },
     );
 
-    it.each(["&holdfast:*", "+subscribe"])("without %s, waiters poll for their grant", async (rule) => {
+    it.each(["&holdfast:*", "+subscribe"])("without %s, a waiter still acquires the lock", async (rule) => {
       await without(rule);
       const locks = createLocks({ store: storeOf(f.gateway) });
       const name = f.name();
@@ -127,7 +127,7 @@ onRealEngine("a token with the documented rights", (f) => {
     });
   });
 
-  it("lists and guards work with the additional rights in the documentation", async () => {
+  it("list() and guards work with their additional documented permissions", async () => {
     const store = restStore({ url: f.gateway.url, token: TOKEN });
     const locks = createLocks({ store });
     const guard = createGuard({ store });
@@ -138,7 +138,7 @@ onRealEngine("a token with the documented rights", (f) => {
     expect(await guard.set("invoice:7", "paid", { fence: 1 })).toMatchObject({ outcome: "written" });
   });
 
-  it("jobs need exactly the additional rights in the documentation", async () => {
+  it("cron jobs and once need exactly their additional documented permissions", async () => {
     const { cron, once } = cronClient(f);
     const use = async () => {
       const job = f.name();
@@ -164,7 +164,7 @@ onRealEngine("a token with the documented rights", (f) => {
   });
 });
 
-it("the documentation lists exactly the commands that the scripts call", () => {
+it("the documented ACL permissions match the commands that the Lua scripts call", () => {
   const scripts = globSync("packages/sdk/{core,first}/lua/**/*.lua", {
     cwd: new URL("../..", import.meta.url),
   });

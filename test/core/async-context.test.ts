@@ -59,8 +59,8 @@ function shop() {
   };
 }
 
-describe("background work runs in the AsyncLocalStorage context", () => {
-  it("of the call that took the lease, when it is lost", async () => {
+describe("the AsyncLocalStorage context of background work", () => {
+  it("abort listeners and lost events run in the context that acquired the lease", async () => {
     const { locks, as, of, tenant } = shop();
     const loss = (ttlMs: number) => async () => {
       const { signal } = await locks.acquire(tenant(), { ttlMs });
@@ -71,7 +71,7 @@ describe("background work runs in the AsyncLocalStorage context", () => {
     expect(of("lost")).toEqual(["lost by bakery", "lost by cinema"]);
   });
 
-  it("of the call that took the lease, for its own renewals and their retries", async () => {
+  it("a single lease's renewals and retries run in the context that acquired it", async () => {
     const { locks, as, of, count, lost } = shop();
     const lease = await as("bakery", () => locks.acquire("bread", { ttlMs: 900, renew: true }));
     const other = await as("cinema", () => locks.acquire("film"));
@@ -85,7 +85,7 @@ describe("background work runs in the AsyncLocalStorage context", () => {
     await as("cinema", () => Promise.all([lease.release(), other.release()]));
   });
 
-  it("of no caller for a request that renews several leases, but the events belong to each", async () => {
+  it("a batched renewal runs in no caller's context, but each event runs in its lease's context", async () => {
     const { locks, as, of, count } = shop();
     const take = (name: string) => as(name, () => locks.acquire(name, { ttlMs: 900, renew: true }));
     const leases = await Promise.all([take("bakery"), take("cinema")]);
@@ -96,7 +96,7 @@ describe("background work runs in the AsyncLocalStorage context", () => {
   });
 });
 
-it("a client keeps no context of ended calls in memory, while others hold leases", async () => {
+it("the contexts of finished calls are garbage collected while the client holds other leases", async () => {
   setFlagsFromString("--expose-gc");
   const collectGarbage = runInNewContext("gc") as () => void;
   const { locks, as } = shop();

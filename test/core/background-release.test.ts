@@ -14,7 +14,7 @@ onEveryEngine('request with release: "background"', (fixture) => {
     return client;
   }
 
-  it("answers before the release, which waitUntil keeps alive", async () => {
+  it("resolves before the lock is released, and passes the release to waitUntil", async () => {
     const kept: Promise<unknown>[] = [];
     const { locks } = await slowToRelease({ waitUntil: (work) => kept.push(work) });
     const name = fixture.name();
@@ -24,7 +24,7 @@ onEveryEngine('request with release: "background"', (fixture) => {
     expect(await holders(name)).toBe(0);
   });
 
-  it("passes on the function's error, and releases", async () => {
+  it("rethrows the callback's error and releases the lock", async () => {
     const { locks } = await slowToRelease();
     const name = fixture.name();
     await expect(locks.request(name, BACKGROUND, () => Promise.reject("failed"))).rejects.toBe("failed");
@@ -33,17 +33,17 @@ onEveryEngine('request with release: "background"', (fixture) => {
   });
 
   it.each([
-    ["without the option", {}, {}, 0],
-    ["by defaults", BACKGROUND, {}, 1],
-    ["unless the call overrides defaults", BACKGROUND, { release: "await" }, 0],
-  ] as const)("is chosen %s", async (_, defaults, options, left) => {
+    ["is off by default", {}, {}, 0],
+    ["can be turned on in the client's defaults", BACKGROUND, {}, 1],
+    ["can be turned off for one call, overriding the client's defaults", BACKGROUND, { release: "await" }, 0],
+  ] as const)("%s", async (_, defaults, options, left) => {
     const { locks } = await slowToRelease({ defaults });
     const name = fixture.name();
     await locks.request(name, options, () => {});
     expect(await holders(name)).toBe(left);
   });
 
-  it("works for readers and permits", async () => {
+  it("releases semaphore permits", async () => {
     const { locks } = fixture.client();
     const name = fixture.name();
     const semaphore = locks.semaphore(name, { permits: 2 });
@@ -61,7 +61,7 @@ onEveryEngine('request with release: "background"', (fixture) => {
   };
 
   it.each(Object.entries(nextCalls))(
-    "the client's next %s does not find itself in the way",
+    "the same client's next call sees the lock as free: %s",
     async (_, next) => {
       const { locks } = await slowToRelease();
       const name = fixture.name();
@@ -70,7 +70,7 @@ onEveryEngine('request with release: "background"', (fixture) => {
     },
   );
 
-  it("the client's next upgrade does not find its own reader in the way", async () => {
+  it("upgrade() isn't blocked by the same client's read lease that is still being released", async () => {
     const { locks, network } = fixture.client();
     const { read, upgrade } = locks.readWrite(fixture.name());
     const lease = await read.acquire();
@@ -78,7 +78,7 @@ onEveryEngine('request with release: "background"', (fixture) => {
     expect(await upgrade(lease)).toMatchObject({ mode: "exclusive" });
   });
 
-  it("a call about another name does not wait for it", async () => {
+  it("a call for a different lock doesn't wait for the pending release", async () => {
     const { locks, network } = await slowToRelease();
     const name = fixture.name();
     await locks.request(name, BACKGROUND, () => {});
@@ -86,7 +86,7 @@ onEveryEngine('request with release: "background"', (fixture) => {
     expect([network.requests.length, await holders(name)]).toEqual([3, 1]);
   });
 
-  it("is repeated after an outage, without an error", async () => {
+  it("retries the release after an outage, without rejecting", async () => {
     const { locks, network } = await fixture.warmClient();
     const name = fixture.name();
     network.fail({ action: "status", times: 6, when: (_, index) => index > 0 });
@@ -97,7 +97,7 @@ onEveryEngine('request with release: "background"', (fixture) => {
   it.each([
     (locks: Locks) => locks.request("name", { release: "later" as "await" }, () => {}),
     (locks: Locks) => locks.acquire("name", BACKGROUND as object),
-  ])("P12 another value, or another call, is refused (%#)", async (call) => {
+  ])("P12 rejects an unknown release value, or the release option on acquire() (%#)", async (call) => {
     const { locks, network } = fixture.client();
     await expect(call(locks)).rejects.toMatchObject({ code: "invalid-argument" });
     expect(network.requests).toEqual([]);
@@ -127,7 +127,7 @@ onEveryEngine('request with release: "background"', (fixture) => {
     it.each([
       [{}, BACKGROUND],
       [BACKGROUND, {}],
-    ])("is refused without waitUntil (defaults: %j)", async (defaults, options) => {
+    ])("rejects with invalid-argument if waitUntil is missing (defaults: %j)", async (defaults, options) => {
       becomeWorker();
       const { locks, network } = fixture.client({ defaults });
       await expect(locks.request(fixture.name(), options, () => {})).rejects.toMatchObject({
@@ -137,7 +137,7 @@ onEveryEngine('request with release: "background"', (fixture) => {
       expect(network.requests).toEqual([]);
     });
 
-    it("a client that is kept for the next request does not find itself in the way", async () => {
+    it("a client reused in the next Worker request can acquire a lock that it's still releasing", async () => {
       const nextRequest = becomeWorker();
       const { locks } = await slowToRelease({ waitUntil: () => {} });
       const name = fixture.name();

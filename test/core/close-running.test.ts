@@ -35,7 +35,7 @@ const RUNNING: Record<string, Call> = {
       .catch((error) => expect(error.name).toBe("AbortError")),
 };
 
-onEveryEngine("close() while a function runs", (f) => {
+onEveryEngine("close() while a callback is running", (f) => {
   const isHeld = async (name: string) => (await f.client().locks.inspect(name)).held;
 
   /** Resolves once the callback starts. The callback runs until `finish` is called. */
@@ -50,7 +50,7 @@ onEveryEngine("close() while a function runs", (f) => {
   }
 
   it.each(Object.entries(RUNNING))(
-    "keeps the lock of %s to its end, and aborts its signal unless its result is written",
+    "holds the lock until the callback of %s returns, and aborts its signal unless it has a result to write",
     async (kind, call) => {
       const [name, idle] = [f.name(), f.name()];
       const { locks } = f.client();
@@ -70,7 +70,7 @@ onEveryEngine("close() while a function runs", (f) => {
     },
   );
 
-  it("stores the result of once before it resolves", async () => {
+  it("waits for a running once() call to store its result", async () => {
     const [key, idle] = [f.name(), f.name()];
     const store = restStore(restOptions(f));
     const locks = createLocks({ store });
@@ -88,7 +88,7 @@ onEveryEngine("close() while a function runs", (f) => {
     expect(await repeat()).toMatchObject({ result: "first" });
   });
 
-  it("stores a Response that the function of once returns", async () => {
+  it("stores a Response that a running once() callback returns", async () => {
     const key = f.name();
     const store = restStore(restOptions(f));
     const locks = createLocks({ store });
@@ -102,7 +102,7 @@ onEveryEngine("close() while a function runs", (f) => {
     expect(await result?.text()).toBe("rotated");
   });
 
-  it("records the result of once although the store refuses that at first", async () => {
+  it("retries storing a once() result if the store rejects the first write", async () => {
     const key = f.name();
     let refusals = 0;
     const store = restStore({
@@ -122,7 +122,7 @@ onEveryEngine("close() while a function runs", (f) => {
     expect(await createOnce({ store })(key, () => "second")).toMatchObject({ result: "rotated" });
   });
 
-  it("says that the client was closed, with the class, code and reason of a lost lease", async () => {
+  it("reports leases as lost with a LockLostError that says the client was closed", async () => {
     const { locks } = f.client();
     const lease = await locks.acquire(f.name());
     const { signal, finish } = await start(RUNNING.request as Call, locks, f.name());
@@ -136,7 +136,7 @@ onEveryEngine("close() while a function runs", (f) => {
     }
   });
 
-  it("does not overtake a write that is on its way", async () => {
+  it("waits for an in-flight update() write before releasing the lock", async () => {
     const key = f.name();
     const { locks, network } = f.client();
     await locks.update(f.name(), () => "loads the scripts");
@@ -149,7 +149,7 @@ onEveryEngine("close() while a function runs", (f) => {
   });
 
   it.each(Object.entries(WRITING))(
-    "aborts %s after four seconds, lets it clean up under its lock, and writes nothing",
+    "aborts %s after four seconds, holds its lock until the callback returns, and writes nothing",
     async (_, call) => {
       const name = f.name();
       const { locks } = f.client();
@@ -166,7 +166,7 @@ onEveryEngine("close() while a function runs", (f) => {
     },
   );
 
-  describe("that has logged its lease", () => {
+  describe("if the callback has serialized its lease to JSON", () => {
     const logging = (work: Work) => (lease: Lease) => {
       JSON.stringify({ lease });
       return work(lease.signal).then(() => "rotated");
@@ -177,7 +177,7 @@ onEveryEngine("close() while a function runs", (f) => {
     it.each([
       { kind: "update", call: update, isAborted: false, value: "rotated" },
       { kind: "request", call: request, isAborted: true, value: null },
-    ])("waits for $kind all the same", async ({ call, isAborted, value }) => {
+    ])("still waits for the $kind callback, then releases the lock", async ({ call, isAborted, value }) => {
       const name = f.name();
       const { locks } = f.client();
       const { signal, finish } = await start(call, locks, name);
@@ -188,7 +188,7 @@ onEveryEngine("close() while a function runs", (f) => {
       expect([await f.gateway.command("GET", name), await isHeld(name)]).toEqual([value, false]);
     });
 
-    it("ends an update that takes too long, and leaves the lease of a request to a possible adopter", async () => {
+    it("releases the lock of an overdue update(), but leaves that of a request() held for adoption", async () => {
       const [key, name] = [f.name(), f.name()];
       const { locks } = f.client();
       const updating = await start(update, locks, key);
@@ -203,7 +203,7 @@ onEveryEngine("close() while a function runs", (f) => {
     });
   });
 
-  it("renews the lease of a function that ignores its signal for 4.5 seconds, and then releases it and writes nothing", async () => {
+  it("renews the lease for 4.5 seconds if the callback ignores its signal, then releases it without writing", async () => {
     const key = f.name();
     const { locks } = f.client();
     const short: Call = (locks, name, work) =>

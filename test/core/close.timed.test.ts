@@ -12,11 +12,11 @@ import { named } from "../properties/calls.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { restOptions } from "./waiting/queue.ts";
 
-onEveryEngine("close() of locks", (f) => {
+onEveryEngine("locks.close()", (f) => {
   const inspect = (name: string) => f.client().locks.inspect(name);
   const closed = { code: "invalid-argument", message: expect.stringMatching(/closed/) };
 
-  it("releases everything with few requests, after marking it as lost", async () => {
+  it("marks 50 leases as lost and releases them in fewer than five requests", async () => {
     const { locks, network } = f.client();
     const names = Array.from({ length: 50 }, () => f.name());
     const leases = await Promise.all(names.map((name) => locks.acquire(name)));
@@ -31,7 +31,7 @@ onEveryEngine("close() of locks", (f) => {
     expect(await leases[0]?.release()).toBe("lost");
   });
 
-  it("ends waits, with and without a signal of their own, and leaves the queues", async () => {
+  it("rejects pending waits, with or without a signal, and removes them from the queue", async () => {
     const name = f.name();
     await f.client().locks.acquire(name);
     const { locks } = f.client();
@@ -51,7 +51,7 @@ onEveryEngine("close() of locks", (f) => {
     expect(await ended).toMatchObject(waits.map(() => ({ status: "rejected", reason: closed })));
   });
 
-  it.each([1, 2])("releases a lease of %i names whose grant has just arrived", async (count) => {
+  it.each([1, 2])("releases a lease on %i locks that is granted just as close() is called", async (count) => {
     // One of these close() calls lands between the store's response and the lease's creation.
     const closeAfter = async (microtasks: number) => {
       const name = f.name();
@@ -71,14 +71,14 @@ onEveryEngine("close() of locks", (f) => {
     expect(held).not.toContain(true);
   });
 
-  it("makes adopt with renew throw, since nothing would end the renewal", async () => {
+  it("makes a later adopt() with renew: true throw", async () => {
     const json = (await f.client().locks.acquire(f.name())).toJSON();
     const { locks } = f.client();
     await locks.close();
     expect(() => locks.adopt(json, { renew: true })).toThrow(/closed/);
   });
 
-  it("lets an open request still extend and release a lease that was handed over", async () => {
+  it("still allows adopting, extending, and releasing a lease afterward", async () => {
     const name = f.name();
     const json = (await f.client().locks.acquire(name)).toJSON();
     const { locks } = f.client();
@@ -99,7 +99,7 @@ onEveryEngine("close() of locks", (f) => {
     },
   );
 
-  it("rejects if the store does not answer, before the platform would end the process", async () => {
+  it("rejects with unavailable within 4.5 seconds if the store doesn't respond", async () => {
     const { locks, network } = await f.warmClient();
     await locks.acquire(f.name());
     network.fail({ action: "hang", times: Number.POSITIVE_INFINITY });
@@ -109,7 +109,7 @@ onEveryEngine("close() of locks", (f) => {
     await locks[Symbol.asyncDispose]();
   });
 
-  it("resolves in an outage if nothing was ever held", async () => {
+  it("resolves during an outage if the client never held a lock", async () => {
     const { locks, network } = await f.warmClient();
     network.fail({ action: "status", times: Number.POSITIVE_INFINITY });
     await expect(locks.tryAcquire(f.name())).rejects.toMatchObject({ code: "unavailable" });
@@ -119,7 +119,7 @@ onEveryEngine("close() of locks", (f) => {
     network.clear();
   });
 
-  it("belongs to createMutexes, too, and happens at the end of await using", async () => {
+  it("runs at the end of an await using block, for both createLocks and createMutexes", async () => {
     const name = f.name();
     const store = restStore({ url: f.gateway.url, token: TOKEN });
     for (const create of [createMutexes, createLocks]) {

@@ -31,14 +31,14 @@ function setVariables(variables: Record<string, string>): void {
   for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value);
 }
 
-onEveryEngine("without a store", (f) => {
+onEveryEngine("the default store, configured from environment variables", (f) => {
   const upstash = () => ({ UPSTASH_REDIS_REST_URL: f.gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN });
   const vercel = () => ({ KV_REST_API_URL: f.gateway.url, KV_REST_API_TOKEN: `${TOKEN}\r\n` });
 
   it.each([
     ["Upstash", upstash],
     ["Vercel", vercel],
-  ])("locks find the variables of %s, also if they are set after the import", async (_, variables) => {
+  ])("uses the %s variables, even if they're set after createLocks() is called", async (_, variables) => {
     const [locks, name] = [createLocks(), f.name()];
     await expect(locks.tryAcquire(name)).rejects.toThrow("found no database");
     setVariables(variables());
@@ -48,14 +48,14 @@ onEveryEngine("without a store", (f) => {
     });
   });
 
-  it("a Worker's env is the only place to look in", async () => {
+  it("ignores process.env if the env option is given", async () => {
     setVariables(upstash());
     await expect(createLocks({ env: {} }).acquire(f.name())).rejects.toThrow("found no database");
     setVariables({ UPSTASH_REDIS_REST_TOKEN: "of-another-database" });
     expect(await createLocks({ env: vercel() }).request(f.name(), () => "locked")).toBe("locked");
   });
 
-  it("jobs and guards find them too", async () => {
+  it("createCron() and createGuard() also read the env option", async () => {
     const env = upstash();
     expect(await createCron({ env }).history(f.name())).toEqual([]);
     expect(await createGuard({ env }).set(f.name(), "value", { fence: 1 })).toMatchObject({
@@ -63,24 +63,24 @@ onEveryEngine("without a store", (f) => {
     });
   });
 
-  it("half a pair is not completed from the other one", async () => {
+  it("doesn't combine UPSTASH_REDIS_REST_URL with KV_REST_API_TOKEN", async () => {
     const env = { ...vercel(), UPSTASH_REDIS_REST_URL: f.gateway.url };
     await expect(createLocks({ env }).acquire("a")).rejects.toThrow("but UPSTASH_REDIS_REST_TOKEN is not");
   });
 
-  it("a url that was named but is not set does not mean the database of the variables", async () => {
+  it("restStore() with an undefined url doesn't fall back to environment variables", async () => {
     setVariables(upstash());
     const locks = createLocks({ store: restStore({ url: undefined, token: undefined }) });
     await expect(locks.acquire("a")).rejects.toThrow("url is missing");
   });
 
-  it("a wrong value is reported by the call, under the name of its variable", async () => {
+  it("a malformed token makes the first call reject with an error that names the variable", async () => {
     const locks = createLocks({ env: { ...vercel(), KV_REST_API_TOKEN: `Bearer ${TOKEN}` } });
     await expect(locks.acquire("a")).rejects.toThrow("check KV_REST_API_TOKEN");
   });
 });
 
-describe("a module is imported without secrets, and its first call says what is missing", () => {
+describe("when the database environment variables are missing", () => {
   /** Each entry creates a client, as top-level module code would, and returns its first call. */
   const modules: Record<string, () => () => Promise<unknown>> = {
     createLocks: () => createLocks().acquire.bind(null, "a"),
@@ -98,7 +98,7 @@ describe("a module is imported without secrets, and its first call says what is 
     },
   };
 
-  it.each(Object.entries(modules))("%s", async (_, load) => {
+  it.each(Object.entries(modules))("%s doesn't throw during setup, and the first call rejects with the variable's name", async (_, load) => {
     const fetch = vi.fn();
     vi.stubGlobal("fetch", fetch);
     const firstCall = load();
@@ -126,7 +126,7 @@ describe("a module is imported without secrets, and its first call says what is 
         ),
       /createLocks\({ env }\).*wrangler secret put/,
     ],
-  ])("with advice for %s", async (_, enter, advice) => {
+  ])("the error includes setup advice for %s", async (_, enter, advice) => {
     enter();
     await expect(createLocks().acquire("a")).rejects.toThrow(advice);
   });

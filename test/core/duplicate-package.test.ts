@@ -15,14 +15,14 @@ const copies = {
     vi.resetModules();
     return import("../../packages/sdk/core/index.ts");
   },
-  ...(first && { "the first version": async (): Promise<typeof core> => first.core }),
+  ...(first && { "the first release": async (): Promise<typeof core> => first.core }),
 };
 
 onEveryEngine("an app with two copies of the package", (f) => {
   const locksOf = ({ createLocks, restStore }: typeof core) =>
     createLocks({ store: restStore({ url: f.gateway.url, token: TOKEN }) });
 
-  it.each(Object.entries(copies))("recognizes the errors of %s by their classes", async (_, load) => {
+  it.each(Object.entries(copies))("instanceof recognizes errors thrown by %s", async (_, load) => {
     const other = await load();
     const name = f.name();
     const lease = await locksOf(other).acquire(name);
@@ -43,7 +43,7 @@ onEveryEngine("an app with two copies of the package", (f) => {
     expect(classesOf(new Error("of the app"))).toEqual([false, false, false]);
   });
 
-  it("continues the leases of another copy", async () => {
+  it("accepts another copy's leases in the within option and in downgrade()", async () => {
     const other = await copies["another copy"]();
     const name = f.name();
     const locks = locksOf(core);
@@ -60,7 +60,7 @@ onEveryEngine("an app with two copies of the package", (f) => {
     expect(await outer.release()).toBe("released");
   });
 
-  it("keeps classes of the app apart that extend those of the package", () => {
+  it("instanceof distinguishes an app's subclass of HoldfastError from the base class", () => {
     class OrderError extends core.HoldfastError {}
     const error = new OrderError("refused", "no");
     expect([error instanceof OrderError, error instanceof core.HoldfastError]).toEqual([true, true]);
@@ -86,7 +86,7 @@ onEveryEngine("a store from another copy of the package", (fixture) => {
     return restStore({ url: fixture.gateway.url, token: TOKEN, ...(fetch && { fetch }) });
   };
 
-  it("takes several names one after the other if the database is divided", async () => {
+  it("acquireAll() still succeeds if the database rejects multi-lock scripts with CROSSSLOT", async () => {
     const locks = core.createLocks({ store: await otherStore(divided) });
     const names = [fixture.name(), fixture.name()];
     const lease = await locks.acquireAll(names);
@@ -94,7 +94,7 @@ onEveryEngine("a store from another copy of the package", (fixture) => {
     expect(await lease.release()).toBe("released");
   });
 
-  it("omits keys that are no locks from lists", async () => {
+  it("list() and survey() skip keys that aren't locks", async () => {
     const store = await otherStore();
     const namespace = fixture.name();
     const locks = core.createLocks({ store, namespace });

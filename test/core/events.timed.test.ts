@@ -19,7 +19,7 @@ const of = <T extends LockEvent["type"]>({ events }: Client, type: T) =>
 const types = ({ events }: Client) => events.map(({ type }) => type);
 
 onEveryEngine("events", (f) => {
-  it("acquired and released have the name and the durations, and nothing else", async () => {
+  it("the acquired and released events contain exactly the expected fields", async () => {
     const client = f.client();
     const name = f.name();
     const started = performance.now();
@@ -33,7 +33,7 @@ onEveryEngine("events", (f) => {
     ]);
   });
 
-  it("contended is emitted once per acquire, with the state of the lock, and waited with the outcome of the wait", async () => {
+  it("an acquire that has to wait emits contended, waited, and acquired once each", async () => {
     const name = f.name();
     const before = performance.now();
     const holder = await f.client().locks.acquire(name, { ttlMs: 5000 });
@@ -61,7 +61,7 @@ onEveryEngine("events", (f) => {
     await lease.release();
   });
 
-  it("a failed tryAcquire emits contended, and not waited", async () => {
+  it("a failed tryAcquire emits only a contended event", async () => {
     const name = f.name();
     const holder = await f.client().locks.acquire(name);
     const client = f.client();
@@ -70,7 +70,7 @@ onEveryEngine("events", (f) => {
     await holder.release();
   });
 
-  it("a wait ends with the outcome timeout, aborted or failed", async () => {
+  it("the waited event reports an unsuccessful wait as timeout, aborted, or failed", async () => {
     const name = f.name();
     const holder = await f.client().locks.acquire(name);
     const ends: Record<string, (client: Client) => Promise<unknown>> = {
@@ -95,7 +95,7 @@ onEveryEngine("events", (f) => {
     await holder.release();
   });
 
-  it("extended has the time for which the holder may now rely on the lease", async () => {
+  it("the extended event includes the lease's new remaining time", async () => {
     const client = f.client();
     const name = f.name();
     const lease = await client.locks.acquire(name, { ttlMs: 1000 });
@@ -113,7 +113,7 @@ onEveryEngine("events", (f) => {
     await lease.release();
   });
 
-  it("lost has the reason, and is emitted once, whatever happens afterwards", async () => {
+  it("the lost event is emitted once, with the reason expired, taken, or max-hold", async () => {
     const endings: Record<string, (client: Client, name: string) => Promise<void>> = {
       expired: async ({ locks }, name) => {
         const lease = await locks.acquire(name, { ttlMs: 300 + STALL_MS });
@@ -150,7 +150,7 @@ onEveryEngine("events", (f) => {
     }
   });
 
-  it("retried has the pause of each retry, and unknown follows if none is answered", async () => {
+  it("each retry emits a retried event with its delay, and an unknown event follows if all time out", async () => {
     const client = f.client({ timeoutMs: 60 });
     const name = f.name();
     const started = performance.now();
@@ -166,7 +166,7 @@ onEveryEngine("events", (f) => {
     ]);
   });
 
-  it("unknown is emitted for extend and release, too", async () => {
+  it("extend and release emit an unknown event if they get no response", async () => {
     const client = f.client({
       store: restStore({ url: f.gateway.url, token: TOKEN, retry: { retries: 0 } }),
     });
@@ -186,7 +186,7 @@ onEveryEngine("events", (f) => {
     },
     rejects: () => Promise.reject(error),
   };
-  it.each(Object.entries(failures))("a listener that %s has no effect", async (_, fail) => {
+  it.each(Object.entries(failures))("a listener that %s doesn't affect lock operations", async (_, fail) => {
     const listener = vi.fn(fail);
     const { locks } = f.client({ onEvent: listener });
     const name = f.name();
@@ -197,7 +197,7 @@ onEveryEngine("events", (f) => {
     await vi.waitFor(() => expect(listener.mock.calls).toContainEqual(["left"]), PATIENCE);
   });
 
-  it("a listener may use the locks", async () => {
+  it("a listener can call methods on the same client", async () => {
     const name = f.name();
     const looks: Promise<unknown>[] = [];
     const client: Client = f.client({
@@ -211,6 +211,6 @@ onEveryEngine("events", (f) => {
   });
 });
 
-it("events: without a listener, no event objects are created", () => {
+it("emitter() returns undefined if there is no listener", () => {
   expect(emitter(undefined)).toBeUndefined();
 });

@@ -21,7 +21,7 @@ const newMaker = () => `createForgetful-${crypto.randomUUID()}`;
 const warnings = () =>
   warn.mock.calls.map(String).filter((text) => /^holdfast: create(Forgetful|Once|Cron)/.test(text));
 
-onEveryEngine("on Lambda", (f) => {
+onEveryEngine("the missing waitUntil warning on Lambda", (f) => {
   beforeEach(() => {
     vi.stubEnv("AWS_LAMBDA_FUNCTION_NAME", "pay");
     vi.stubEnv("VERCEL", undefined);
@@ -37,7 +37,7 @@ onEveryEngine("on Lambda", (f) => {
     await expect(locks.acquire(name, { signal: stop.signal, onPlace: () => stop.abort() })).rejects.toThrow();
   }
 
-  it("calls that leave no work behind say nothing", async () => {
+  it("doesn't warn for calls that leave no background work", async () => {
     const [locks, name] = [createClient(), f.name()];
     await locks.request(name, async () => expect(await locks.tryAcquire(name)).toBeNull());
     await createOnce({ store: connect() })(f.name(), () => "done");
@@ -45,25 +45,25 @@ onEveryEngine("on Lambda", (f) => {
     expect(warnings()).toEqual([]);
   });
 
-  it("the first call that leaves work behind warns", async () => {
+  it("warns only once for calls that leave background work", async () => {
     const locks = createClient();
     await waitInVain(locks);
     await waitInVain(locks);
     expect(warnings()).toEqual([expect.stringMatching(/Lambda freezes.*create.*{ …, waitUntil }/)]);
   });
 
-  it("a client with waitUntil says nothing", async () => {
+  it("doesn't warn if the client has waitUntil", async () => {
     await waitInVain(createClient({ waitUntil() {} }));
     expect(warnings()).toEqual([]);
   });
 
-  it("a function of Vercel, which has Lambda's variables, says nothing", async () => {
+  it("doesn't warn on Vercel, which also sets Lambda's environment variables", async () => {
     vi.stubEnv("VERCEL", "1");
     await waitInVain(createClient());
     expect(warnings()).toEqual([]);
   });
 
-  it("a release in the background needs waitUntil", async () => {
+  it('request() with release: "background" rejects without waitUntil', async () => {
     const run = (options?: LocksOptions) =>
       createClient(options).request(f.name(), { release: "background" }, () => "done");
     await expect(run()).rejects.toThrow("needs waitUntil");
@@ -77,14 +77,14 @@ describe("a quorum without waitUntil", () => {
     createQuorum(maker, nodes, {}).background(Promise.resolve());
   }
 
-  it("warns in a Worker", () => {
+  it("warns about background work in a Worker", () => {
     vi.stubGlobal("WebSocketPair", class {});
     const maker = newMaker();
     workInBackground(maker);
     expect(warnings()).toEqual([expect.stringContaining(`${maker}({ …, waitUntil })`)]);
   });
 
-  it("finds that of Vercel", () => {
+  it("uses the waitUntil from Vercel's request context", () => {
     const waitUntil = vi.fn();
     vi.stubGlobal(Symbol.for("@vercel/request-context"), { get: () => ({ waitUntil }) });
     workInBackground(newMaker());

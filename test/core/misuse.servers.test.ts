@@ -61,7 +61,7 @@ describe("misuse: credentials", () => {
   it.each([
     ["a wrong token", "of-another-database", /401.*token/],
     ["a read-only token", "reader-token", /NOPERM.*grant full access/],
-  ])("%s is unauthorized at the first request of each method, without a retry", async (_, token, text) => {
+  ])("every method rejects with unauthorized for %s, without a retry", async (_, token, text) => {
     const tokens = [{ name: "reader", token: "reader-token", access: "read-only" }] as const;
     const gateway = await startGateway({ port: 0, tokens });
     try {
@@ -73,23 +73,23 @@ describe("misuse: credentials", () => {
   });
 });
 
-describe("misuse: the URL", () => {
+describe("misuse: a wrong URL", () => {
   it.each([
     ["a web page", "<!doctype html><title>Welcome</title>"],
     ["another JSON API", '{"status":"ok","data":[]}'],
-  ])("of %s is unavailable, and the error says that it is not the protocol", async (_, text) => {
+  ])("rejects with unavailable and reports an invalid reply if the URL points to %s", async (_, text) => {
     await using site = await serve((_, answer) => answer.end(text));
     await expectUnavailable(site.url, "wasn't a valid Redis REST reply");
   });
 
-  it("of a missing page (404) is refused, without a retry", async () => {
+  it("rejects with refused, without a retry, if the URL returns 404", async () => {
     await using site = await serve((_, answer) => answer.writeHead(404).end("<h1>Not found</h1>"));
     const sent = await expectAll(setUp({ url: site.url }), "refused", /404.*URL/);
     expect(sent).toBe(Object.keys(verbs).length);
   });
 
   it.each([301, 302, 307, 308])(
-    "that redirects (%i) is refused, and the token is not sent to the other server",
+    "rejects with refused and doesn't forward the token if the URL redirects with %i",
     async (status) => {
       const visited = vi.fn();
       await using target = await serve((request, answer) => {
@@ -102,13 +102,13 @@ describe("misuse: the URL", () => {
     },
   );
 
-  it("without a server is unavailable, and the error contains ECONNREFUSED", async () => {
+  it("rejects with unavailable and mentions ECONNREFUSED if no server is listening", async () => {
     const site = await serve(() => {});
     await site.stop();
     await expectUnavailable(site.url, "ECONNREFUSED");
   });
 
-  it("with https on a port for http is unavailable, and the error names the cause", async () => {
+  it("rejects with unavailable and names the cause if an https URL points to an HTTP port", async () => {
     await using site = await serve((_, answer) => answer.end());
     const url = site.url.replace("http:", "https:");
     await expectAll(setUp({ url }), "unavailable", /ERR_SSL_|EPROTO|ECONNRESET/);
@@ -116,7 +116,7 @@ describe("misuse: the URL", () => {
 });
 
 onEveryEngine("misuse: a server that refuses writes", (f) => {
-  it("out of memory: acquire is refused with advice, and works again when there is room", async () => {
+  it("acquire rejects with refused while the server is out of memory, and succeeds afterward", async () => {
     const client = f.client();
     await f.gateway.command("CONFIG", "SET", "maxmemory-policy", "noeviction", "maxmemory", "1");
     try {
@@ -127,7 +127,7 @@ onEveryEngine("misuse: a server that refuses writes", (f) => {
     expect(await (await client.locks.acquire("misuse")).release()).toBe("released");
   });
 
-  it("too few replicas: acquire is refused with this reason", async () => {
+  it("acquire rejects with refused and explains why if the server has too few replicas", async () => {
     await f.gateway.command("CONFIG", "SET", "min-replicas-to-write", "1");
     try {
       await expectAll(f.client(), "refused", /NOREPLICAS.*too few replicas/, taking);
@@ -137,7 +137,7 @@ onEveryEngine("misuse: a server that refuses writes", (f) => {
   });
 
   const firstMeetings: Record<string, (client: Client) => Promise<void>> = {
-    "a foreign key": async ({ locks }) => {
+    "a wrong-type error": async ({ locks }) => {
       const name = f.name();
       const scout = f.client();
       await scout.locks.inspect(name);
@@ -145,7 +145,7 @@ onEveryEngine("misuse: a server that refuses writes", (f) => {
       await f.gateway.command("RPUSH", record, "x");
       await expect(locks.inspect(name)).rejects.toMatchObject({ code: "kind-mismatch" });
     },
-    "a server without memory": async ({ locks }) => {
+    "an out-of-memory error": async ({ locks }) => {
       await f.gateway.command("CONFIG", "SET", "maxmemory", "1");
       try {
         await expect(locks.tryAcquire(f.name())).rejects.toMatchObject({ code: "refused" });
@@ -155,7 +155,7 @@ onEveryEngine("misuse: a server that refuses writes", (f) => {
     },
   };
   for (const [what, meet] of Object.entries(firstMeetings))
-    it(`${what} at the first script does not change how later scripts are sent`, async () => {
+    it(`${what} on the first script call doesn't change how later scripts are sent`, async () => {
       const unlucky = f.client();
       await meet(unlucky);
       const nextScript = async ({ locks, network }: Client) => {
@@ -170,7 +170,7 @@ onEveryEngine("misuse: a server that refuses writes", (f) => {
 const missing = redisServerPath() === null && !process.env.CI;
 
 describe.skipIf(missing)("misuse: the wrong redis-server", () => {
-  it("a read-only replica is refused, with the advice to use the primary", async () => {
+  it("acquire rejects with refused on a read-only replica, and suggests the primary's URL", async () => {
     await using redis = await startReplicatedRedis({ replicas: 1 });
     const gateway = await startGateway({ port: 0, tokens: TOKEN, redisUrl: redis.replicas[0]?.url ?? "" });
     try {

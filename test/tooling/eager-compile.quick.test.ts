@@ -36,7 +36,7 @@ async function run(code: string): Promise<unknown> {
   return (await import(`data:text/javascript,${encodeURIComponent(code)}`)).run();
 }
 
-it("the build puts the functions of a call in parentheses, and they do the same as before", async () => {
+it("compiledAtLoad parenthesizes functions only in selected modules, without changing their behavior", async () => {
   const [marked, plain] = [await build("/packages/sdk/once/a.ts"), await build("/packages/sdk/client/a.ts")];
   for (const form of [
     "run = (async function",

@@ -27,14 +27,14 @@ function countRequests(prefix: string) {
   return { count, restore };
 }
 
-onEveryEngine("1,500 calls at once", (fixture) => {
+onEveryEngine("request batching", (fixture) => {
   const upstashClient = () => new Redis({ url: fixture.gateway.url, token: TOKEN, enableTelemetry: false });
   const stores: [string, () => Store][] = [
     ["restStore", () => restStore({ url: fixture.gateway.url, token: TOKEN })],
     ["upstashStore", () => upstashStore(upstashClient())],
   ];
 
-  it.each(stores)("over %s get their locks in turn, over few connections", async (kind, makeStore) => {
+  it.each(stores)("%s serves 1,500 concurrent acquires in order, with fewer than 64 requests in flight", async (kind, makeStore) => {
     const { count, restore } = countRequests(`${kind}-`);
     try {
       const locks = createLocks({ store: makeStore() });
@@ -53,7 +53,7 @@ onEveryEngine("1,500 calls at once", (fixture) => {
     }
   });
 
-  it("a single free lock takes one request, without a pause", async () => {
+  it("a single uncontended acquire sends one request, with no batching delay", async () => {
     const { locks, network } = await fixture.warmClient();
     const name = fixture.name();
     const started = performance.now();

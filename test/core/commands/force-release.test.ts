@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
 
-onEveryEngine("a forced release of one lease", (fixture) => {
-  it("ends the lease with this fencing token, and not that of the next holder", async () => {
+onEveryEngine("forceRelease() with the fence option", (fixture) => {
+  it("releases only the lease with that fencing token, not a later holder's lease", async () => {
     const { locks } = fixture.client();
     const name = fixture.name();
     const shown = await fixture.client().locks.acquire(name);
@@ -15,7 +15,7 @@ onEveryEngine("a forced release of one lease", (fixture) => {
     expect((await locks.inspect(name)).held).toBe(false);
   });
 
-  it("ends one of the leases of a semaphore, wherever it is stored", async () => {
+  it("releases only the matching lease of a semaphore with 12 holders, whether oldest or newest", async () => {
     const { locks } = fixture.client();
     const name = fixture.name();
     const pool = locks.semaphore(name, { permits: 12 });

@@ -38,7 +38,7 @@ async function readRecords({ gateway }: Fixture, namespace: string, now: number)
 const namesOf = (locks: readonly SurveyedLock[]) => locks.map(({ name }) => name);
 
 onEveryEngine("survey", (fixture) => {
-  it("shows every kind in a line, as an inspection and the text of its record do", async () => {
+  it("summarizes every kind of lock, consistently with inspect() and readRecord()", async () => {
     const { locks, all, namespace } = inNewNamespace(fixture);
     await locks.acquire("mutex", { metadata: { a: "b c", comma: [1, 2] }, ttlMs: 20_000 });
     const caller = new AbortController();
@@ -88,7 +88,7 @@ onEveryEngine("survey", (fixture) => {
     await Promise.all(waits);
   });
 
-  it("shows what is true now, and changes nothing: leases that ran out use nothing, whoever waits", async () => {
+  it("doesn't count expired leases, and doesn't modify the stored records", async () => {
     const { locks, all, namespace } = inNewNamespace(fixture);
     const semaphore = locks.semaphore("pool", { permits: 3 });
     const lasting = await semaphore.acquire({ ttlMs: 20_000 });
@@ -112,7 +112,7 @@ onEveryEngine("survey", (fixture) => {
     expect(await locks.inspect("pool")).toMatchObject({ used: 1, holders: [{ fence: lasting.fence }] });
   });
 
-  it("gives each of 120 names over pages, each about as long as it may be, in a request", async () => {
+  it("paginates 120 locks with one request per page, and filters by prefix", async () => {
     const { locks, namespace, store, network, all } = inNewNamespace(fixture);
     const names = Array.from({ length: 120 }, (_, i) => `job:${String(i).padStart(3, "0")}`);
     await Promise.all(names.map((name) => locks.acquire(name)));
@@ -126,7 +126,7 @@ onEveryEngine("survey", (fixture) => {
     expect(namesOf(await all({ prefix: "job:1" }))).toEqual(names.filter((name) => name.startsWith("job:1")));
   });
 
-  it("looks at a hundred keys in a request to find ten locks", async () => {
+  it("scans at least 50 keys per page on average when limit is 10 and few keys are locks", async () => {
     const { locks, namespace, store } = inNewNamespace(fixture);
     await locks.acquire("only");
     const { command } = fixture.gateway;
@@ -139,7 +139,7 @@ onEveryEngine("survey", (fixture) => {
     expect(pages.length).toBeLessThanOrEqual(keys / 50);
   });
 
-  it("leaves out what is not a lock, and other namespaces; takes a prefix as it is", async () => {
+  it("skips keys that aren't locks, and treats special characters in a prefix literally", async () => {
     const { locks, all, namespace } = inNewNamespace(fixture);
     const { command } = fixture.gateway;
     for (const key of ["{foreign}", "{}", "{a}b}", "{%zzzz}"])
@@ -153,7 +153,7 @@ onEveryEngine("survey", (fixture) => {
     }
   });
 
-  it("over a store whose scripts cannot scan, asks about the names of a page in one request", async () => {
+  it("reads each page's locks in one script call if the store can't run SCAN in scripts", async () => {
     const { locks, namespace, store, all } = inNewNamespace(fixture);
     const names = Array.from({ length: 30 }, (_, i) => `${10 + i}`);
     await Promise.all(names.map((name) => locks.semaphore(name, { permits: 3 }).acquire({ weight: 2 })));
@@ -184,7 +184,7 @@ onEveryEngine("survey", (fixture) => {
   });
 });
 
-it("readRecord leaves out what is no lock, and what a later version wrote", () => {
+it("readRecord returns undefined for values that aren't locks or are in a newer format", () => {
   for (const text of ["", "v2 mutex", "a text", "latch 1 2", "unused 1 0 0 0 0 - - 0 - - - 0 0 0 0 0 -"])
     expect(readRecord("a", "a:{b}", text, 0)).toBeUndefined();
 });

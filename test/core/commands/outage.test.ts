@@ -14,7 +14,7 @@ const calls: Record<string, (locks: Locks, name: string) => Promise<() => Promis
   acquireAll: async (locks, name) => () => locks.acquireAll([name, `${name}-too`]),
   inspect: async (locks, name) => () => locks.inspect(name),
   forceRelease: async (locks, name) => () => locks.forceRelease(name),
-  "a reader": async (locks, name) => () => locks.readWrite(name).read.acquire(),
+  "read.acquire": async (locks, name) => () => locks.readWrite(name).read.acquire(),
   resize: async (locks, name) => () => locks.semaphore(name, { permits: 2 }).resize(3),
   countDown: async (locks, name) => () => locks.latch(name, { count: 2 }).countDown(),
   async extend(locks, name) {
@@ -33,12 +33,12 @@ const failure = (call: Promise<unknown>) =>
     (error: HoldfastError) => error,
   );
 
-onEveryEngine("an outage is easy to handle", (fixture) => {
+onEveryEngine("errors from database failures", (fixture) => {
   describe.each([
     ["HTTP 503", { action: "status", times: ALWAYS }],
     ["a wrong token", { action: "status", status: 401, times: ALWAYS }],
   ] as const)("after %s", (_, fault) => {
-    it.each(Object.entries(calls))("the error of %s names its lock", async (_, prepare) => {
+    it.each(Object.entries(calls))("the error from %s includes the lock name", async (_, prepare) => {
       const { locks, network } = fixture.client();
       const name = fixture.name();
       const call = await prepare(locks, name);
@@ -51,7 +51,7 @@ onEveryEngine("an outage is easy to handle", (fixture) => {
     });
   });
 
-  it.each([503, 401])("after HTTP %i, the errors of jobs and of once name their locks", async (status) => {
+  it.each([503, 401])("after HTTP %i, errors from cron jobs and once() include the lock name", async (status) => {
     const { cron, once, network } = cronClient(fixture);
     await cron.run({ job: fixture.name(), occurrence: "1" }, () => {});
     network.fail({ action: "status", status, times: ALWAYS });
@@ -67,7 +67,7 @@ onEveryEngine("an outage is easy to handle", (fixture) => {
     expect(errors[0]?.message).toContain(JSON.stringify(locks[0]));
   });
 
-  it("the error of a job's function stays as it is", async () => {
+  it("an error thrown by a job's callback is rethrown unchanged", async () => {
     const own = new HoldfastError("unavailable", "another store did not answer.");
     const call = cronClient(fixture).cron.run({ job: fixture.name(), occurrence: "1" }, () =>
       Promise.reject(own),
@@ -76,7 +76,7 @@ onEveryEngine("an outage is easy to handle", (fixture) => {
     expect([own.lock, own.message]).toEqual([undefined, "another store did not answer."]);
   });
 
-  it("calls that shared a request each name their own lock", async () => {
+  it("calls batched into one failed request each report their own lock name", async () => {
     const { locks, network } = await fixture.warmClient();
     network.fail({ action: "status", status: 401, times: ALWAYS });
     const names = Array.from({ length: 40 }, fixture.name);
@@ -85,7 +85,7 @@ onEveryEngine("an outage is easy to handle", (fixture) => {
     expect(errors.map(({ lock }) => lock)).toEqual(names);
   });
 
-  it.each([400, 403, 429])("a used-up plan, sent with HTTP %i, has the reason quota", async (status) => {
+  it.each([400, 403, 429])("an exceeded quota with HTTP %i rejects with the reason quota, without a retry", async (status) => {
     const { locks, network } = await fixture.warmClient();
     network.fail({ action: "status", status, error: QUOTA });
     expect(await failure(locks.tryAcquire(fixture.name()))).toMatchObject({
@@ -98,14 +98,14 @@ onEveryEngine("an outage is easy to handle", (fixture) => {
   it.each([
     [413, "Payload Too Large", "too-large"],
     [400, "ERR unknown command 'EVALSHA'", undefined],
-  ])("a wrong request (HTTP %i) has another reason", async (status, error, reason) => {
+  ])("an invalid request (HTTP %i) rejects with refused, but not with the reason quota", async (status, error, reason) => {
     const { locks, network } = await fixture.warmClient();
     network.fail({ action: "status", status, error });
     const refusal = await failure(locks.tryAcquire(fixture.name()));
     expect([refusal.code, refusal.reason]).toEqual(["refused", reason]);
   });
 
-  it("tryAcquire gives up on a silent database within 5 seconds, after a second try", async () => {
+  it("tryAcquire rejects after two attempts and about 5 seconds if the database doesn't respond", async () => {
     const { locks, network } = await fixture.warmClient({ timeoutMs: 5000 });
     network.fail({ action: "hang", times: 2 });
     const started = performance.now();
@@ -113,7 +113,7 @@ onEveryEngine("an outage is easy to handle", (fixture) => {
     expect(performance.now() - started).toBeLessThan(5500);
   });
 
-  it("an unknown error of the server shows its text, but not what the server quotes", async () => {
+  it("an unknown server error keeps its text, but echoed tokens and arguments are redacted", async () => {
     const token = "the-rest-token";
     const quoting: typeof fetch = async (_, init) => {
       const error = `ERR tenant is suspended (${token}): ${JSON.parse(String(init?.body)).slice(1).join(" ")}`;

@@ -4,8 +4,8 @@ import { workScripts } from "../../../packages/sdk/core/commands/piggyback.ts";
 import { createLocks, quorumStore, restStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 
-onEveryEngine("work that travels with a grant", (fixture) => {
-  it("ends the call without another request if it needs no lock", async () => {
+onEveryEngine("combining a job's script with the acquire request", (fixture) => {
+  it("tryAcquireWith returns no lease and sends no further request if the script skips the lock", async () => {
     const names: string[] = [];
     const skipping: Store = {
       async run(script, _keys, _args, options) {
@@ -24,7 +24,7 @@ onEveryEngine("work that travels with a grant", (fixture) => {
     expect(names).toEqual(["work"]);
   });
 
-  it("is carried by the locks of one database and their copies, not by a quorum", () => {
+  it("supportsWork is true for a shallow copy of single-database locks, and false for a quorum", () => {
     const nodes = [1, 2, 3].map((n) => restStore({ url: `http://127.0.0.1:${n}`, token: TOKEN }));
     expect(supportsWork({ ...fixture.client().locks })).toBe(true);
     expect(supportsWork(createLocks({ store: quorumStore(nodes) }))).toBe(false);

@@ -25,16 +25,16 @@ const failures: Record<
   string,
   [code: string, prepare: (client: Client, fixture: Fixture, name: string) => unknown]
 > = {
-  "the token is refused": ["unauthorized", ({ network }) => status(network, 401)],
+  "the token is rejected": ["unauthorized", ({ network }) => status(network, 401)],
   "the service is down": ["unavailable", ({ network }) => status(network, 503)],
   "the connection breaks": ["unavailable", ({ network }) => always(network, { action: "drop-request" })],
-  "there is no answer": ["unavailable", ({ network }) => always(network, { action: "hang" })],
-  "the answer is no JSON": ["unavailable", ({ network }) => always(network, { action: "garbage" })],
-  "the plan has no requests left": [
+  "there is no response": ["unavailable", ({ network }) => always(network, { action: "hang" })],
+  "the response isn't JSON": ["unavailable", ({ network }) => always(network, { action: "garbage" })],
+  "the request quota is exceeded": [
     "refused",
     ({ network }) => status(network, 400, "ERR max requests limit exceeded"),
   ],
-  "the memory is full": ["refused", ({ network }) => status(network, 400, "OOM command not allowed")],
+  "the database is out of memory": ["refused", ({ network }) => status(network, 400, "OOM command not allowed")],
 };
 
 function always(network: Client["network"], fault: object) {
@@ -58,7 +58,7 @@ async function errorOfThisLine(call: Call, locks: Locks, name: string): Promise<
   return error;
 }
 
-onEveryEngine("the stack of an error leads to the line that called", (fixture) => {
+onEveryEngine("error stack traces include the call site", (fixture) => {
   describe.each(Object.entries(failures))("when %s", (_, [code, prepare]) => {
     it.each(Object.entries(named))("%s", async (_, call) => {
       const client = fixture.client({ timeoutMs: 100 });
@@ -80,7 +80,7 @@ onEveryEngine("the stack of an error leads to the line that called", (fixture) =
   });
 
   const ofOtherKinds = Object.entries(acquires).filter(([verb]) => !verb.startsWith("semaphore"));
-  it.each(ofOtherKinds)("when the name is in use as another kind: %s", async (_, call) => {
+  it.each(ofOtherKinds)("when the name is in use by another kind of lock: %s", async (_, call) => {
     const name = fixture.name();
     const { locks } = fixture.client();
     await locks.semaphore(name, { permits: 7 }).acquire();
@@ -90,7 +90,7 @@ onEveryEngine("the stack of an error leads to the line that called", (fixture) =
   it.each<[string, string, (lease: Lease) => Promise<unknown>]>([
     ["extend", "lost", (lease) => lease.extend()],
     ["release", "unavailable", (lease) => lease.release()],
-  ])("when a lease can no longer be used: %s", async (verb, code, use) => {
+  ])("when a lease method fails: %s", async (verb, code, use) => {
     const name = fixture.name();
     const { locks, network } = fixture.client({ timeoutMs: 100 });
     const lease = await locks.acquire(name, { renew: false });

@@ -17,14 +17,14 @@ const stores: Record<string, (url: string) => Store> = {
   upstashStore: (url) => upstashStore(new Redis({ url, token, enableTelemetry: false })),
 };
 
-describe.each(Object.entries(stores))("strict key locking, over %s", (kind, storeOf) => {
+describe.each(Object.entries(stores))("a database that restricts scripts to their declared keys, using %s", (kind, storeOf) => {
   let gateway: Gateway;
   beforeEach(async () => {
     gateway = await startGateway({ port: 0, tokens: token, strictKeyLocking: true });
   });
   afterEach(() => gateway.close());
 
-  test("names are listed and surveyed, page by page", async () => {
+  test("list() and survey() return every lock across pages", async () => {
     const store = storeOf(gateway.url);
     const locks = createLocks({ store, namespace: kind });
     const names = Array.from({ length: 30 }, (_, i) => `report-${10 + i}`);
@@ -54,8 +54,8 @@ function countingRefusals() {
   return { fetch, refused: () => refused };
 }
 
-onEveryEngine("under key locking, scripts use only the keys that they name", (fixture: Fixture) => {
-  it("P4 a call whose replies are lost leaves the name free", async () => {
+onEveryEngine("scripts access only the keys they declare", (fixture: Fixture) => {
+  it("P4 an acquire whose replies are lost leaves the lock free", async () => {
     const { fetch, refused } = countingRefusals();
     const { locks, network } = fixture.client({ fetch });
     const name = fixture.name();
@@ -67,7 +67,7 @@ onEveryEngine("under key locking, scripts use only the keys that they name", (fi
     expect(refused()).toBe(0);
   });
 
-  it("after a waiter gave up, every kind of call works and the name passes to the next", async () => {
+  it("a wait timeout, a handover, update, acquireAll, and transaction use no undeclared keys", async () => {
     const { fetch, refused } = countingRefusals();
     const { locks } = fixture.client({ fetch });
     const name = fixture.name();

@@ -4,7 +4,7 @@ import { createLocks, restStore } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 import { workerTime } from "../../support/worker-clock.ts";
 
-onEveryEngine("on the clock of a deployed Worker", (fixture) => {
+onEveryEngine("in a deployed Worker, whose clock stops during CPU work", (fixture) => {
   function worker() {
     const network = faultyFetch();
     const { clock, fetch, compute } = workerTime(network.fetch);
@@ -13,7 +13,7 @@ onEveryEngine("on the clock of a deployed Worker", (fixture) => {
   }
 
   it.each([1000, 6000, 20_000])(
-    "a call that waits for longer succeeds after %i ms of computing",
+    "request() with a 25-second waitMs succeeds after %i ms of CPU work",
     async (ms) => {
       const { locks, compute } = worker();
       compute(ms);
@@ -22,7 +22,7 @@ onEveryEngine("on the clock of a deployed Worker", (fixture) => {
     },
   );
 
-  it("a call gets a free lock after computing for longer than its wait, and leaves no lock behind", async () => {
+  it("acquires and releases a free lock after CPU work that took longer than waitMs", async () => {
     const { locks, compute } = worker();
     const name = fixture.name();
     compute(12_000);
@@ -30,14 +30,14 @@ onEveryEngine("on the clock of a deployed Worker", (fixture) => {
     expect(await locks.request(name, () => "done")).toBe("done");
   });
 
-  it("any request between the computing and the call brings the clock up to date", async () => {
+  it("request() succeeds after 290 seconds of CPU work if another fetch has updated the clock", async () => {
     const { locks, compute, fetch } = worker();
     compute(290_000);
     await (await fetch(fixture.gateway.url)).text();
     expect(await locks.request(fixture.name(), () => "done")).toBe("done");
   });
 
-  it.each([false, true])("a silent database is reported in time (abort ignored: %s)", async (ignoreAbort) => {
+  it.each([false, true])("tryAcquire rejects within the TTL if the database doesn't respond (abort ignored: %s)", async (ignoreAbort) => {
     const { locks, compute, network } = worker();
     network.fail({ action: "hang", times: Number.POSITIVE_INFINITY, ignoreAbort });
     compute(20_000);

@@ -98,8 +98,8 @@ for (const { title, lockCount, write, values } of [update, transaction(1), trans
       return (await Promise.all(names.map((name) => locks.inspect(name)))).flatMap(({ holders }) => holders);
     }
 
-    describe("a lease that is not held writes nothing", () => {
-      it.each([0, -1])("after a forced release of lock %i, and the others are released", async (at) => {
+    describe("when a lease is no longer held", () => {
+      it.each([0, -1])("writes nothing and releases any other locks if the lock at index %i was force-released", async (at) => {
         const { names, key } = scene();
         const { locks, network } = await client();
         network.fail({ action: "duplicate", when: isWrite });
@@ -110,7 +110,7 @@ for (const { title, lockCount, write, values } of [update, transaction(1), trans
       });
 
       it.each(["once", "twice"])(
-        "after it has expired while the write, which arrives %s, was on its way",
+        "writes nothing if the lease expires while the write is in flight and the write arrives %s",
         async (times) => {
           const { names, key } = scene();
           const { locks, network } = await client();
@@ -124,7 +124,7 @@ for (const { title, lockCount, write, values } of [update, transaction(1), trans
     });
 
     it.each(["mine", "theirs"])(
-      "P3 both requests arrive again later, and the key keeps %j",
+      "P3 the key keeps the value %j if the acquire and write requests are delivered again later",
       async (value) => {
         const { names, key } = scene();
         const { locks, network } = await client();
@@ -148,7 +148,7 @@ for (const { title, lockCount, write, values } of [update, transaction(1), trans
       };
     }
 
-    it("P3 a repetition gets the first answer, however many have had the lock since", async () => {
+    it("P3 a retried write succeeds without being applied again, even after 20 other updates", async () => {
       const { names } = scene();
       const key = VICTIM + fixture.name();
       const { locks } = await client(
@@ -164,7 +164,7 @@ for (const { title, lockCount, write, values } of [update, transaction(1), trans
       expect(await read(key)).toBe(`mine${".".repeat(20)}`);
     });
 
-    it("the receipt outlives the lease by a minute", async () => {
+    it("the key that deduplicates retried writes expires one minute after the lease", async () => {
       const { locks, network } = await client();
       await write({ locks, ...scene(), options: { ttlMs: 600_000 } });
       const receipt = network.requests
@@ -179,29 +179,29 @@ for (const { title, lockCount, write, values } of [update, transaction(1), trans
       ["a request that is too large", "refused: null", refuse(TOO_LARGE), refuse(TOO_LARGE)],
       ["a reply that is too large", "written: mine", afterRunning(refuse(TOO_LARGE)), undefined],
       [
-        "a reply that is too large, then a used-up plan",
+        "a reply that is too large, then an exceeded quota",
         "unknown-outcome: mine",
         afterRunning(refuse(TOO_LARGE)),
         refuse(USED_UP),
       ],
-      ["a used-up plan", "refused: null", refuse(USED_UP), undefined],
-      ["full memory", "refused: null", refuse("OOM command not allowed"), undefined],
+      ["an exceeded quota", "refused: null", refuse(USED_UP), undefined],
+      ["an out-of-memory error", "refused: null", refuse("OOM command not allowed"), undefined],
       ["a revoked token", "unauthorized: null", refuse("Unauthorized", 401), undefined],
-      ["a lost reply, then a used-up plan", "unknown-outcome: mine", afterRunning(breakOff), refuse(USED_UP)],
+      ["a lost reply, then an exceeded quota", "unknown-outcome: mine", afterRunning(breakOff), refuse(USED_UP)],
       [
         "an unknown command in the script",
         "unknown-outcome: mine",
         afterRunning(refuse("ERR unknown command")),
         undefined,
       ],
-    ])("%s ends as %j", async (_, expected, first, later) => {
+    ])("after %s, the outcome and stored value are %j", async (_, expected, first, later) => {
       const key = VICTIM + fixture.name();
       const { locks } = await client(changingWrite(first, later));
       const outcome = await outcomeOf(write({ locks, names: scene().names, key }));
       expect(`${outcome}: ${await read(key)}`).toBe(expected);
     });
 
-    it("writes whose shared request has run, and whose repetitions are refused, end as unknown", async () => {
+    it("pipelined writes that were applied reject with unknown-outcome if their retries are refused", async () => {
       let isUsedUp = false;
       const { promise: hasShared, resolve: noteShared } = Promise.withResolvers<void>();
       const { locks } = await client(async (url, init) => {
@@ -232,7 +232,7 @@ for (const { title, lockCount, write, values } of [update, transaction(1), trans
       expect(outcomes).toContain("unknown-outcome: mine");
     });
 
-    it("P13 a stopped write whose lease is broken before the retry is never reported as not written", async () => {
+    it("P13 an interrupted write reports unknown-outcome, not lost, if it's force-released before the retry", async () => {
       const { outcomes } = await atEveryPoint(fixture, async (stop) => {
         const { names, key } = scene();
         const { locks } = await client(async (url, init) => {

@@ -3,7 +3,7 @@ import { onEveryEngine } from "../../support/fixture.ts";
 import { untilWaiting } from "../waiting/queue.ts";
 
 onEveryEngine("election: campaign", (f) => {
-  it("ends after maxHoldMs, and elects the next candidate", async () => {
+  it("the leadership ends after maxHoldMs, and the next candidate is elected", async () => {
     const name = f.name();
     const { locks } = f.client();
     const leadership = await locks.election(name).campaign({ ttlMs: 600, maxHoldMs: 1000 });
@@ -13,7 +13,7 @@ onEveryEngine("election: campaign", (f) => {
     await next.resign();
   });
 
-  it("withdraws a candidate whose signal aborts, with the signal's reason, and does not affect a leader", async () => {
+  it("aborting the signal withdraws a waiting candidate, but doesn't affect an elected leader", async () => {
     const name = f.name();
     const lead = new AbortController();
     const leader = await f.client().locks.election(name).campaign({ signal: lead.signal });
@@ -30,7 +30,7 @@ onEveryEngine("election: campaign", (f) => {
     await leader.resign();
   });
 
-  it("waits in order and without a time limit, whatever the client's defaults are", async () => {
+  it("candidates wait in FIFO order with no time limit, regardless of the client's defaults", async () => {
     const name = f.name();
     const impatient = f.client({
       defaults: { waitMs: 1, fair: false, maxWaiters: 1, maxRequests: 2, renew: { maxHoldMs: 30_000 } },
@@ -63,7 +63,7 @@ onEveryEngine("election: campaign", (f) => {
 });
 
 onEveryEngine("election: leader", (f) => {
-  it("returns the leader and its times, and no secret", async () => {
+  it("returns the leader's metadata, fencing token, and timestamps, but not its owner token", async () => {
     const name = f.name();
     const { locks } = f.client();
     const election = locks.election(name);

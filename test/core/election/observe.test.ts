@@ -30,7 +30,7 @@ onEveryEngine("election: observe", (f) => {
     await (await c).resign();
   });
 
-  it("starts again with each iteration: the current leader comes first", async () => {
+  it("yields the current leader first in each new for await loop", async () => {
     const name = f.name();
     const { locks } = f.client();
     const leadership = await locks.election(name).campaign();
@@ -61,7 +61,7 @@ onEveryEngine("election: observe", (f) => {
     await leadership.resign();
   });
 
-  it("stops at once on abort, however long the pause, and removes timers and listeners", async () => {
+  it("rejects immediately on abort, even between polls, and removes its timers and listeners", async () => {
     const clock = countingClock();
     const { locks, network } = f.client({ clock });
     const stop = new AbortController();
@@ -86,7 +86,7 @@ onEveryEngine("election: observe", (f) => {
     await expect(late[Symbol.asyncIterator]().next()).rejects.toBe(reason);
   });
 
-  it("can be left during a pause", async () => {
+  it("return() ends the iteration and clears the timer between polls", async () => {
     const clock = countingClock();
     const seen = f
       .client({ clock })
@@ -101,7 +101,7 @@ onEveryEngine("election: observe", (f) => {
     expect(clock.pending).toBe(0);
   });
 
-  it("rejects if the store does not answer, and continues with a new iteration", async () => {
+  it("rejects with unavailable if the store doesn't respond, and can be iterated again", async () => {
     const { locks, network } = f.client({ timeoutMs: 50 });
     const observed = locks.election(f.name()).observe({ intervalMs: 100 });
     const seen = observed[Symbol.asyncIterator]();
@@ -135,7 +135,7 @@ function observed(restMs: number | undefined, intervalMs?: number) {
 const gaps = (looks: number[]) => looks.slice(1).map((at, i) => at - (looks[i] ?? 0));
 
 describe("election: how often an observer polls", () => {
-  it("every 5 seconds on average by default, ±25 %", async () => {
+  it("polls every 5 seconds by default, with 25 percent jitter", async () => {
     const { clock, looks, yielded } = observed(30_000);
     await clock.advance(1_000_000);
     expect(looks.length).toBeGreaterThan(180);
@@ -146,21 +146,21 @@ describe("election: how often an observer polls", () => {
     expect(yielded).toHaveLength(1);
   });
 
-  it("as often without a leader", async () => {
+  it("polls about once per intervalMs when there is no leader", async () => {
     const { clock, looks } = observed(undefined, 1000);
     await clock.advance(100_000);
     expect(looks.length).toBeGreaterThan(80);
     expect(looks.length).toBeLessThan(125);
   });
 
-  it("soon after the leader's lease ends, if that is earlier", async () => {
+  it("polls sooner than intervalMs if the leader's lease is about to expire", async () => {
     const { clock, looks } = observed(500, 60_000);
     await clock.advance(1_000_000);
     expect(Math.min(...gaps(looks))).toBeGreaterThanOrEqual(500 + 15_000);
     expect(Math.max(...gaps(looks))).toBeLessThanOrEqual(500 + 30_000);
   });
 
-  it("at most four times as often as intervalMs, however short the leases are", async () => {
+  it("polls at most four times per intervalMs, no matter how short the lease is", async () => {
     const { clock, looks } = observed(0, 1000);
     await clock.advance(100_000);
     expect(looks.length).toBeLessThanOrEqual(401);

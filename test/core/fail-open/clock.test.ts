@@ -84,7 +84,7 @@ function blockedWhileSending(blockedMs: number, times: number): typeof fetch {
   };
 }
 
-onEveryEngine("lockedIfPossible and its own clock", (f) => {
+onEveryEngine("lockedIfPossible with a stale clock or a blocked thread", (f) => {
   async function outcomeOver(fetch: typeof globalThis.fetch, name: string, retries = 3): Promise<string> {
     const store = restStore({ url: f.gateway.url, token: TOKEN, fetch, retry: { retries } });
     const outcome = await outcomeOf(createLocks({ store }), name, { waitMs: 0, ttlMs: 10_000 });
@@ -98,7 +98,7 @@ onEveryEngine("lockedIfPossible and its own clock", (f) => {
     ["immediately", Number.POSITIVE_INFINITY, 3],
     ["immediately, and the store doesn't retry", Number.POSITIVE_INFINITY, 0],
     ["in steps", 50, 3],
-  ])("finds the lock busy in a Worker whose stale clock catches up %s", async (_, stepMs, retries) => {
+  ])("reports a held lock as timeout, not an outage, if a Worker's stale clock catches up %s", async (_, stepMs, retries) => {
     const name = await heldName();
     for (const ms of DURATIONS_MS)
       expect(await outcomeOver(afterComputing(ms, stepMs), name, retries), `after ${ms} ms`).toBe("timeout");
@@ -112,7 +112,7 @@ onEveryEngine("lockedIfPossible and its own clock", (f) => {
     expect(await outcomeOver(afterComputing(25_000, 50, NEVER_MS), f.name())).toBe("unlocked");
   });
 
-  it("finds the lock busy after the thread was blocked", async () => {
+  it("reports a held lock as timeout, not an outage, after the thread was blocked", async () => {
     const name = await heldName();
     for (const ms of DURATIONS_MS)
       expect(await outcomeOver(blockedWhileSending(ms, 1), name), `after ${ms} ms`).toBe("timeout");

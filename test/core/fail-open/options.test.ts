@@ -5,7 +5,7 @@ import { ALWAYS, captureWarnings, outcomeOf, sleep } from "./support.ts";
 
 captureWarnings();
 
-onEveryEngine("lockedIfPossible and its caller", (f) => {
+onEveryEngine("lockedIfPossible options and callback", (f) => {
   it.each([
     [{}, {}],
     [{ waitMs: 0 }, {}],
@@ -34,7 +34,7 @@ onEveryEngine("lockedIfPossible and its caller", (f) => {
     expect(await observe(lockedIfPossible)).toEqual(await observe(plain as typeof lockedIfPossible));
   });
 
-  it("nests in a lease that the caller holds", async () => {
+  it("reuses the caller's lease if it's passed as the within option", async () => {
     const { locks } = f.client();
     await using within = await locks.acquire(f.name());
     expect(await lockedIfPossible(locks, within.name, { within }, (lease) => lease?.fence)).toBe(
@@ -87,7 +87,7 @@ onEveryEngine("lockedIfPossible and its caller", (f) => {
     expect(await outcomeOf(locks, f.name())).toBe("invalid-argument");
   });
 
-  it("returns the result of a single run if an outage starts during it", async () => {
+  it("runs the callback once and returns its result if an outage starts while it runs", async () => {
     const { locks, network } = f.client();
     const work = vi.fn(async () => {
       disconnect(network);
@@ -98,7 +98,7 @@ onEveryEngine("lockedIfPossible and its caller", (f) => {
     expect(work).toHaveBeenCalledOnce();
   });
 
-  it.each(["with", "without"])("doesn't rerun a callback that throws an outage %s a lease", async (mode) => {
+  it.each(["with", "without"])("doesn't rerun a callback that throws an outage error while running %s a lease", async (mode) => {
     const { locks, network } = f.client();
     if (mode === "without") disconnect(network);
     const error = new HoldfastError("refused", "another database is out of quota", { reason: "quota" });

@@ -9,7 +9,7 @@ import { captureWarnings, outcomeOf, STOPPED } from "./support.ts";
 
 captureWarnings();
 
-onEveryEngine("a database that Upstash has stopped", (f) => {
+onEveryEngine("lockedIfPossible on a database that Upstash has suspended", (f) => {
   const HTTP_STORES = {
     restStore: () => restStore({ url: f.gateway.url, token: TOKEN }),
     upstashStore: () => upstashStore(new Upstash({ url: f.gateway.url, token: TOKEN })),
@@ -31,14 +31,14 @@ onEveryEngine("a database that Upstash has stopped", (f) => {
 
   describe.each(STOPPED)("%s", (error) => {
     describe.each(Object.entries(HTTP_STORES))("over %s", (_, create) => {
-      it.each([200, 400, 401, 402, 403, 413, 429, 503])("is an outage with HTTP %i", async (status) => {
+      it.each([200, 400, 401, 402, 403, 413, 429, 503])("runs without a lease if the error comes with HTTP %i", async (status) => {
         vi.stubGlobal("fetch", async () => Response.json({ error }, { status }));
         onTestFinished(() => void vi.unstubAllGlobals());
         await expectOutage(create());
       });
     });
 
-    it("is an outage over TCP", async () => {
+    it("runs without a lease if the error comes over TCP", async () => {
       const client = new Redis({ lazyConnect: true });
       vi.spyOn(client, "sendCommand").mockImplementation(() => Promise.reject(new Error(error)));
       await expectOutage(ioredisStore(client));

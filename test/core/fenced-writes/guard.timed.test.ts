@@ -35,7 +35,7 @@ onEveryEngine("fenced writes: guard", (f) => {
     await lease.release();
   });
 
-  it("refuses the write of a paused holder even if the next one has only read so far", async () => {
+  it("refuses a paused holder's write even if the next holder has only read the key", async () => {
     const key = f.name();
     const [older, newer] = [writer(f).guard, writer(f).guard];
     await older.set(key, "0", { fence: 1 });
@@ -70,7 +70,7 @@ onEveryEngine("fenced writes: guard", (f) => {
     await Promise.all([outer.release(), leadership.resign()]);
   });
 
-  it("reads a missing key, and refuses writes with smaller fencing tokens to it", async () => {
+  it("reading a missing key returns null and blocks writes with smaller fencing tokens", async () => {
     const key = f.name();
     const { guard } = writer(f);
     expect(await guard.get(key, { fence: 5 })).toEqual({ outcome: "read", fence: 5, value: null });
@@ -100,7 +100,7 @@ onEveryEngine("fenced writes: guard", (f) => {
     expect(await get(key)).toBe("c");
   });
 
-  it("guards a key that existed before, and accepts any string", async () => {
+  it("overwrites a key that was set without a guard, and stores any string unchanged", async () => {
     const key = f.name();
     const { guard } = writer(f);
     await f.gateway.command("SET", key, "before");
@@ -139,7 +139,7 @@ onEveryEngine("fenced writes: guard", (f) => {
   });
 });
 
-onEveryEngine("fenced writes: P3", (f) => {
+onEveryEngine("fenced writes: retries and duplicate requests (P3)", (f) => {
   const get = (key: string) => f.gateway.command("GET", key);
 
   it("P3 a write whose reply is lost costs one retry", async () => {
@@ -153,7 +153,7 @@ onEveryEngine("fenced writes: P3", (f) => {
     expect(await get(key)).toBe("b");
   });
 
-  it("P3 a delayed repetition does not undo a later write of the same holder", async () => {
+  it("P3 a delayed duplicate request doesn't undo a later write by the same holder", async () => {
     const key = f.name();
     const { guard, network } = writer(f);
     await guard.set(key, "a", { fence: 3 });
@@ -170,7 +170,7 @@ onEveryEngine("fenced writes: P3", (f) => {
     expect(await get(key)).toBe("c");
   });
 
-  it("P3 a delayed repetition does not undo a write of another process with the same fencing token", async () => {
+  it("P3 a delayed duplicate request doesn't undo another process's write with the same fencing token", async () => {
     const key = f.name();
     const first = writer(f);
     await first.guard.set(key, "a", { fence: 3 });
@@ -179,7 +179,7 @@ onEveryEngine("fenced writes: P3", (f) => {
     expect(await get(key)).toBe("b");
   });
 
-  it("P9 at most 16 writers are remembered per fencing token, and none of an earlier one", async () => {
+  it("P9 stores at most 16 writer IDs, and only for the current fencing token", async () => {
     const key = f.name();
     const remembered = async () => (await get(`{${key}}:fence`)) as string;
     for (let i = 0; i < 20; i++) await writer(f).guard.set(key, "a", { fence: 3 });
@@ -189,7 +189,7 @@ onEveryEngine("fenced writes: P3", (f) => {
   });
 });
 
-onEveryEngine("fenced writes: keys with other data", (f) => {
+onEveryEngine("fenced writes: keys that hold unexpected data", (f) => {
   const foreign: [string, (key: string) => string[]][] = [
     ["hash", (key) => ["HSET", key, "field", "value"]],
     ["list", (key) => ["RPUSH", key, "a"]],
@@ -198,7 +198,7 @@ onEveryEngine("fenced writes: keys with other data", (f) => {
   const mismatch = { code: "kind-mismatch" };
   const guard = () => createGuard({ store: restStore({ url: f.gateway.url, token: TOKEN }) });
 
-  it.each(foreign)("a %s instead of the value is refused and not changed", async (_, put) => {
+  it.each(foreign)("rejects with kind-mismatch and changes nothing if the value's key holds a %s", async (_, put) => {
     const key = f.name();
     await f.gateway.command(...put(key));
     const before = await f.gateway.command("DUMP", key);
@@ -209,7 +209,7 @@ onEveryEngine("fenced writes: keys with other data", (f) => {
   });
 
   it.each([...foreign, ["text", (key: string) => ["SET", key, "not a fence"]] as const])(
-    "a %s instead of the fencing token is refused, and nothing is written",
+    "rejects with kind-mismatch and writes nothing if the fencing token's key holds a %s value",
     async (_, put) => {
       const key = f.name();
       await f.gateway.command(...put(`{${key}}:fence`));

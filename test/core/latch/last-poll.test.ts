@@ -3,7 +3,7 @@ import { startSimulation } from "../../../packages/dev/testing/simulation/index.
 import { sleep } from "../../../packages/sdk/core/clock.ts";
 import { connect, settled } from "../../lua/interrupted/clients.ts";
 
-it("a wait without notifications polls once more before it times out", async () => {
+it("latch.wait() without notifications polls one last time before it times out", async () => {
   const simulation = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
   const [waiter, counter] = [simulation.addClient("waiter"), simulation.addClient("counter")];
   // With a count this high, the next regular poll would come after the wait times out.

@@ -17,7 +17,7 @@ onEveryEngine("latch: opening", (f) => {
     await latch.wait();
   });
 
-  it("refuses another count, and does not count down", async () => {
+  it("rejects calls whose count option differs from the existing latch's, and doesn't count down", async () => {
     const name = f.name();
     const { locks } = f.client();
     const latch = locks.latch(name, { count: 3 });
@@ -53,7 +53,7 @@ onEveryEngine("latch: opening", (f) => {
     expect(opened).toHaveLength(8);
   });
 
-  it("wakes all waits of an object through one stream, after which each polls once", async () => {
+  it("concurrent wait() calls on one latch object share one notification stream", async () => {
     const name = f.name();
     const { locks, network } = f.client();
     const latch = locks.latch(name, { count: 1 });
@@ -65,7 +65,7 @@ onEveryEngine("latch: opening", (f) => {
     expect(streams()).toBe(1);
   });
 
-  it("resolves at once after the opening, with one request and no stream", async () => {
+  it("wait() on an open latch resolves with one request and no stream", async () => {
     const name = f.name();
     await f.client().locks.latch(name, { count: 2 }).countDown(2);
     const { locks, network } = await f.warmClient();
@@ -80,7 +80,7 @@ onEveryEngine("latch: opening", (f) => {
 
 const isScript = (commands: readonly (readonly string[])[]) => commands[0]?.[0]?.startsWith("EVAL") === true;
 
-onEveryEngine("latch: P3 and P9", (f) => {
+onEveryEngine("latch: retries (P3) and key expiry (P9)", (f) => {
   /** Creates a client with the latch script already loaded, so each call takes one request. */
   async function warm(): Promise<Client> {
     const client = await f.warmClient();
@@ -89,7 +89,7 @@ onEveryEngine("latch: P3 and P9", (f) => {
     return client;
   }
 
-  it("P3 a countDown whose reply is lost counts once, and its retry returns the same", async () => {
+  it("P3 a countDown whose reply is lost counts once and returns the correct remaining count", async () => {
     const { locks, network, events } = await warm();
     const latch = locks.latch(f.name(), { count: 3 });
     network.fail({ action: "drop-reply" });
@@ -99,7 +99,7 @@ onEveryEngine("latch: P3 and P9", (f) => {
     expect(await latch.remaining()).toBe(2);
   });
 
-  it("P3 a delayed repetition of a countDown counts nothing, also of the last one", async () => {
+  it("P3 a delayed duplicate of a countDown request has no effect, before or after the latch opens", async () => {
     const name = f.name();
     const { locks, network } = await warm();
     const latch = locks.latch(name, { count: 2 });
@@ -112,7 +112,7 @@ onEveryEngine("latch: P3 and P9", (f) => {
     expect(await latch.remaining()).toBe(0);
   });
 
-  it("P3 a repetition returns the same as the first execution, also after the opening", async () => {
+  it("P3 a countDown with a repeated attemptId returns its original result, even after the latch opens", async () => {
     const { locks } = f.client();
     const latch = locks.latch(f.name(), { count: 2 });
     const answers = async () => [
@@ -123,7 +123,7 @@ onEveryEngine("latch: P3 and P9", (f) => {
     expect(await answers()).toEqual([1, 0]);
   });
 
-  it("P9 has no key until it is counted down, then one with a TTL", async () => {
+  it("P9 stores no key until the first countDown, and then one key with a TTL", async () => {
     const name = f.name();
     const keys = async () => (await f.gateway.command("KEYS", `holdfast:{${name}}*`)) as string[];
     const latch = f.client().locks.latch(name, { count: 2, keepMs: 5000 });
@@ -139,7 +139,7 @@ onEveryEngine("latch: P3 and P9", (f) => {
     }
   });
 
-  it("P9 is kept for the longest keepMs, which starts again once, at the opening", async () => {
+  it("P9 the key's TTL uses the longest keepMs, and isn't extended after the latch opens", async () => {
     const name = f.name();
     const ttl = async () => (await f.gateway.command("PTTL", recordKey(name))) as number;
     const [short, long] = [2000, 60_000].map((keepMs) => f.client().locks.latch(name, { count: 2, keepMs }));

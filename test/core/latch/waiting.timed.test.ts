@@ -29,13 +29,13 @@ onEveryEngine("latch: waiting", (f) => {
     expect(network.requests).toHaveLength(1);
   });
 
-  it("waits for as long as the client's default", async () => {
+  it("uses the client's default waitMs", async () => {
     const latch = f.client({ defaults: { waitMs: 300 + STALL_MS } }).locks.latch(f.name(), { count: 1 });
     await latch.remaining();
     await expect(latch.wait()).rejects.toMatchObject({ code: "timeout" });
   });
 
-  it("rejects with the signal's reason, before and during the wait, and leaves nothing behind", async () => {
+  it("rejects with the signal's reason if it aborts before or during the wait, and leaves no timers", async () => {
     const clock = countingClock();
     const { locks, network } = f.client({ clock });
     const latch = locks.latch(f.name(), { count: 1 });
@@ -61,7 +61,7 @@ onEveryEngine("latch: waiting", (f) => {
     expect(error.code).toBe("unavailable");
   });
 
-  it("resolves even if its stream breaks at the moment of the opening", async () => {
+  it("resolves even if the notification stream breaks just as the latch opens", async () => {
     const name = f.name();
     const { locks, network } = f.client();
     const wait = locks.latch(name, { count: 1 }).wait({ waitMs: 15_000 });
@@ -73,7 +73,7 @@ onEveryEngine("latch: waiting", (f) => {
     await wait;
   });
 
-  it("polls once more when its stream is open, since an earlier opening was not announced to it", async () => {
+  it("polls once more after subscribing, in case the latch opened in the meantime", async () => {
     const name = f.name();
     const { locks, network } = f.client({ clock: withoutPolls(), timeoutMs: 5000 });
     const opening = gate();
@@ -105,7 +105,7 @@ onEveryEngine("latch: waiting", (f) => {
     await eventually(() => streams(), []);
   });
 
-  it("keeps an unfinished latch alive while clients wait, and no longer", async () => {
+  it("waiting extends the TTL of a closed latch, but not of an open one", async () => {
     const name = f.name();
     const latch = polling(f).locks.latch(name, { count: 2, keepMs: 1000 });
     await latch.countDown();
@@ -147,7 +147,7 @@ async function pauses(
 }
 
 describe("latch: how often a waiter polls", () => {
-  it("with notifications: about every 30 seconds, after one more poll at the start", async () => {
+  it("with notifications, polls again immediately and then about every 30 seconds", async () => {
     const {
       pauses: [first, ...rest],
     } = await pauses(5, 3_600_000, { streams: true });
@@ -156,7 +156,7 @@ describe("latch: how often a waiter polls", () => {
     expect(Math.max(...rest)).toBeLessThanOrEqual(30_000);
   });
 
-  it("without notifications: soon, then less and less often, but at least every 2 seconds", async () => {
+  it("without notifications, starts faster if the count is low, and backs off to at most 2 seconds", async () => {
     const near = await pauses(1, 3_600_000);
     expect(near.pauses[0]).toBeLessThanOrEqual(50);
     expect(Math.max(...near.pauses)).toBeLessThanOrEqual(2000);
@@ -167,7 +167,7 @@ describe("latch: how often a waiter polls", () => {
   });
 
   it.each([true, false])(
-    "often enough to see an open latch before it is deleted (streams: %j)",
+    "polls at least three times per keepMs, so it can't miss an open latch (streams: %j)",
     async (streams) => {
       const seen = await pauses(1000, 1000, { streams, ms: 60_000 });
       expect(Math.max(...seen.pauses)).toBeLessThanOrEqual(1000 / 3 + 1);

@@ -9,8 +9,8 @@ const send = (lease: Lease): unknown => JSON.parse(JSON.stringify(lease));
 onEveryEngine("a lease that is handed to another process", (fixture) => {
   const isHeld = async (name: string) => (await readState(fixture, name)).held;
 
-  describe("close() of its sender", () => {
-    it("leaves it to the adopter, and releases the other leases", async () => {
+  describe("close() on the sending client", () => {
+    it("keeps the handed-over lease held, and releases the other leases", async () => {
       const { locks } = fixture.client();
       const [sent, kept] = [await locks.acquire(fixture.name()), await locks.acquire(fixture.name())];
       const adopted = fixture.client().locks.adopt(send(sent));
@@ -19,7 +19,7 @@ onEveryEngine("a lease that is handed to another process", (fixture) => {
       expect(await adopted.release()).toBe("released");
     });
 
-    it("leaves it alone if the JSON of a nested lease was taken", async () => {
+    it("keeps the outer lease held if a nested lease was serialized to JSON", async () => {
       const { locks } = fixture.client();
       const outer = await locks.acquire(fixture.name());
       send(await locks.acquire(outer.name, { within: outer }));
@@ -27,7 +27,7 @@ onEveryEngine("a lease that is handed to another process", (fixture) => {
       expect(await isHeld(outer.name)).toBe(true);
     });
 
-    it("ends its renewal there", async () => {
+    it("stops renewing the handed-over lease", async () => {
       const { locks } = fixture.client();
       const lease = await locks.acquire(fixture.name(), { ttlMs: 1000, renew: true });
       send(lease);
@@ -37,7 +37,7 @@ onEveryEngine("a lease that is handed to another process", (fixture) => {
     });
   });
 
-  it("is left to the adopter when the renewal of its sender reaches maxHoldMs", async () => {
+  it("stays held by the adopting client when the sender reaches maxHoldMs", async () => {
     const options = { ttlMs: 1000, renew: { maxHoldMs: 3000 } };
     const lease = await fixture.client().locks.acquire(fixture.name(), options);
     const adopted = fixture.client().locks.adopt(send(lease));
@@ -48,7 +48,7 @@ onEveryEngine("a lease that is handed to another process", (fixture) => {
     expect(await adopted.release()).toBe("released");
   });
 
-  it("is released by close() of its adopter", async () => {
+  it("is released when the adopting client closes", async () => {
     const lease = await fixture.client().locks.acquire(fixture.name());
     const { locks } = fixture.client();
     await locks.adopt(send(lease)).extend();
@@ -56,7 +56,7 @@ onEveryEngine("a lease that is handed to another process", (fixture) => {
     expect(await isHeld(lease.name)).toBe(false);
   });
 
-  it("can be extended after its first TTL if its sender had extended it by more", async () => {
+  it("can be extended after its original TTL if the sender had already extended it", async () => {
     const lease = await fixture.client().locks.acquire(fixture.name(), { ttlMs: 1000 });
     await lease.extend(60_000);
     const adopted = fixture.client().locks.adopt(send(lease));
@@ -64,8 +64,8 @@ onEveryEngine("a lease that is handed to another process", (fixture) => {
     expect(await adopted.extend()).toBeGreaterThan(50_000);
   });
 
-  describe("with renew", () => {
-    it("is renewed from the moment of its adoption", async () => {
+  describe("adopt() with the renew option", () => {
+    it("starts renewing the lease immediately", async () => {
       const lease = await fixture.client().locks.acquire(fixture.name(), { ttlMs: 1000 });
       await sleep(800);
       const adopted = fixture.client().locks.adopt(send(lease), { renew: true });
@@ -74,7 +74,7 @@ onEveryEngine("a lease that is handed to another process", (fixture) => {
       expect(await adopted.release()).toBe("released");
     });
 
-    it("survives the loss of the request that asks for its mode", async () => {
+    it("keeps a write lease if the first request after adoption gets no response", async () => {
       const lease = await fixture.client().locks.readWrite(fixture.name()).write.acquire({ ttlMs: 3000 });
       let requests = 0;
       const { locks } = fixture.client({
@@ -86,7 +86,7 @@ onEveryEngine("a lease that is handed to another process", (fixture) => {
       expect(await adopted.release()).toBe("released");
     });
 
-    it("is lost at once if it has ended", async () => {
+    it("aborts the signal promptly if the lease was already released", async () => {
       const lease = await fixture.client().locks.acquire(fixture.name());
       const json = send(lease);
       await lease.release();
@@ -95,7 +95,7 @@ onEveryEngine("a lease that is handed to another process", (fixture) => {
       expect(adopted.signal.reason).toMatchObject({ reason: "taken" });
     });
 
-    it("ends after maxHoldMs", async () => {
+    it("ends the lease after maxHoldMs", async () => {
       const lease = await fixture.client().locks.acquire(fixture.name(), { ttlMs: 1000 });
       const adopted = fixture.client().locks.adopt(send(lease), { renew: { maxHoldMs: 3000 } });
       await sleep(3100);
@@ -103,7 +103,7 @@ onEveryEngine("a lease that is handed to another process", (fixture) => {
       expect(await isHeld(lease.name)).toBe(false);
     });
 
-    it("refuses wrong options", async () => {
+    it("throws for invalid or unknown options", async () => {
       const { locks } = fixture.client();
       const json = send(await locks.acquire(fixture.name()));
       expect(() => locks.adopt(json, { renew: "yes" as never })).toThrow("renew must be");

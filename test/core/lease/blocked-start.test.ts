@@ -46,7 +46,7 @@ const CALLS: Record<string, (clock: Clock) => Run> = {
 };
 
 describe.each(Object.entries(CALLS))(
-  "P14 the work of %s, after other work has blocked the thread",
+  "P14 the callback of %s, after other callbacks have blocked the thread",
   (_, createRun) => {
     function start(blocksMs: number) {
       const clock = movableClock();
@@ -63,14 +63,14 @@ describe.each(Object.entries(CALLS))(
       return { remainingMs, outcomes };
     }
 
-    it("begins with a whole lease", async () => {
+    it("starts with most of its lease's TTL remaining", async () => {
       const { remainingMs, outcomes } = start(0.4 * TTL_MS);
       await outcomes;
       expect(remainingMs).toHaveLength(NAMES.length);
       expect(Math.min(...remainingMs)).toBeGreaterThan(0.85 * TTL_MS);
     });
 
-    it("does not begin if its lease has ended", async () => {
+    it("doesn't run if its lease has expired", async () => {
       const { remainingMs, outcomes } = start(2 * TTL_MS);
       expect((await outcomes).at(-1)).toMatchObject({ status: "rejected", reason: { code: "lost" } });
       expect(remainingMs).toHaveLength(1);
@@ -78,7 +78,7 @@ describe.each(Object.entries(CALLS))(
   },
 );
 
-it("P14 a job whose lease has ended before its function began keeps its attempt", async () => {
+it("P14 a job doesn't use up an attempt if its lease expires before its callback starts", async () => {
   const clock = movableClock();
   const background: Promise<unknown>[] = [];
   const cron = createCron({ ...createOptions(clock), waitUntil: (work) => void background.push(work) });
@@ -90,7 +90,7 @@ it("P14 a job whose lease has ended before its function began keeps its attempt"
   expect(await run("b", 0)).toMatchObject({ outcome: "ran", attempt: 1 });
 });
 
-it("P14 the retry of a job does not begin if another one has blocked the thread past its lease", async () => {
+it("P14 a job's retry doesn't run if its lease expired while another job blocked the thread", async () => {
   const clock = movableClock();
   const store = memoryStore({ clock });
   const commands = storeCommands(store);
@@ -118,7 +118,7 @@ it("P14 the retry of a job does not begin if another one has blocked the thread 
   expect(outcomes).toContainEqual({ status: "rejected", reason: new Error("down") });
 });
 
-it("P14 a key of once whose lease has ended before its function began does not count as cut off", async () => {
+it("P14 once() doesn't report a run as interrupted if its lease expired before the callback started", async () => {
   const clock = movableClock();
   const background: Promise<unknown>[] = [];
   const once = createOnce({ ...createOptions(clock), waitUntil: (work) => void background.push(work) });
@@ -133,7 +133,7 @@ it("P14 a key of once whose lease has ended before its function began does not c
 
 onEveryEngine("P14 on a slow network", (fixture) => {
   it.each([500, 10_000])(
-    "work begins under a lease of %i ms, though much of it is missing",
+    "the callback still runs if latency uses up part of a %i ms lease",
     async (ttlMs) => {
       const { locks, network } = fixture.client({ timeoutMs: 20_000 });
       await locks.request(fixture.name(), () => {});

@@ -18,9 +18,9 @@ const KINDS: Record<string, Take> = {
   "a leadership": (locks, name) => locks.election(name).campaign(options),
 };
 
-onEveryWay("P14 a lease that was waited for", (fixture, client) => {
+onEveryWay("P14 a lease acquired after waiting", (fixture, client) => {
   it.each(Object.entries(KINDS))(
-    "is on the server for its whole TTL, even if its client never runs again: %s",
+    "has its full TTL on the server, even if the client sends no more requests: %s",
     async (_, take) => {
       const name = fixture.name();
       await take(fixture.client().locks, name);
@@ -37,19 +37,19 @@ onEveryWay("P14 a lease that was waited for", (fixture, client) => {
   );
 });
 
-onEveryEngine("P14 a grant that lacks much of its TTL is extended before its caller gets it", (fixture) => {
+onEveryEngine("P14 a lease granted with much less than its TTL remaining", (fixture) => {
   describe.each([
     ["acquire", (locks: Locks) => locks.acquire(fixture.name(), { ttlMs: 10_000 })],
     ["acquireAll", (locks: Locks) => locks.acquireAll([fixture.name(), fixture.name()], { ttlMs: 10_000 })],
   ])("%s", (_, take) => {
-    it("after a reply that was held up", async () => {
+    it("is extended before it's returned if the reply was delayed", async () => {
       const { locks, network } = fixture.client({ timeoutMs: 5000 });
       await (await take(locks)).release();
       network.fail({ action: "delay-reply", delayMs: 3000 });
       expect((await take(locks)).remainingMs()).toBeGreaterThan(9500);
     });
 
-    it("from an older lock service, which answers with the rest of a reservation", async () => {
+    it("is extended if an older lock service granted a shorter TTL", async () => {
       const connection = storeConnection(restStore(restOptions(fixture)), "holdfast");
       const { commands } = connection;
       const locks = createLocksOver({

@@ -5,11 +5,11 @@ import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { readState } from "../waiting/queue.ts";
 
-onEveryEngine("P1 no lease is a write lease beside a reader", (fixture) => {
+onEveryEngine("P1 lease objects stay consistent with the lock's read/write mode", (fixture) => {
   const lockOf = (name: string) => fixture.client().locks.readWrite(name);
 
-  describe("JSON from before a conversion", () => {
-    it("is a read lease after a downgrade", async () => {
+  describe("a lease adopted from JSON that may predate an upgrade or downgrade", () => {
+    it("becomes a read lease on extend() if the original was downgraded", async () => {
       const lock = lockOf(fixture.name());
       const lease = await lock.write.acquire();
       const adopted = fixture.client().locks.adopt(lease.toJSON());
@@ -18,7 +18,7 @@ onEveryEngine("P1 no lease is a write lease beside a reader", (fixture) => {
       expect([adopted.mode, adopted.fence]).toEqual(["shared", lease.fence]);
     });
 
-    it("is a write lease after an upgrade, and can be converted", async () => {
+    it("becomes a write lease on extend() if the original was upgraded, and can be downgraded", async () => {
       const name = fixture.name();
       const lease = await lockOf(name).read.acquire();
       const adopted = fixture.client().locks.adopt(lease.toJSON());
@@ -29,7 +29,7 @@ onEveryEngine("P1 no lease is a write lease beside a reader", (fixture) => {
       expect(await lockOf(name).read.tryAcquire()).not.toBeNull();
     });
 
-    it("cannot be relied on while the store has not told its mode", async () => {
+    it("has no remaining time until the store confirms its mode", async () => {
       const lock = lockOf(fixture.name());
       const lease = await lock.write.acquire();
       const { locks, network } = await fixture.warmClient();
@@ -42,7 +42,7 @@ onEveryEngine("P1 no lease is a write lease beside a reader", (fixture) => {
       expect(adopted.remainingMs()).toBe(0);
     });
 
-    it("changes nothing on the server if there was none", async () => {
+    it("keeps the same mode and fencing token on the server if the mode never changed", async () => {
       const lease = await lockOf(fixture.name()).write.acquire();
       await fixture.client().locks.adopt(lease.toJSON()).extend();
       expect((await readState(fixture, lease.name)).holders).toMatchObject([
@@ -52,7 +52,7 @@ onEveryEngine("P1 no lease is a write lease beside a reader", (fixture) => {
   });
 
   it.each(["sender", "adopter"])(
-    "the %s learns of the other's downgrade with its next renewal",
+    "after a handover, the %s sees the other side's downgrade at its next renewal",
     async (who) => {
       const name = fixture.name();
       const sender = await lockOf(name).write.acquire({ ttlMs: 3000, renew: true });
@@ -66,7 +66,7 @@ onEveryEngine("P1 no lease is a write lease beside a reader", (fixture) => {
     },
   );
 
-  it("a nested write lease follows a downgrade", async () => {
+  it("a nested write lease becomes a read lease when the outer lease is downgraded", async () => {
     const lock = lockOf(fixture.name());
     const outer = await lock.write.acquire();
     const inner = await lock.write.acquire({ within: outer });
@@ -89,8 +89,8 @@ onEveryEngine("P1 no lease is a write lease beside a reader", (fixture) => {
   });
 });
 
-onEveryEngine("a conversion", (fixture) => {
-  it("goes to the lock of its lease, also through a lock of another namespace", async () => {
+onEveryEngine("downgrade()", (fixture) => {
+  it("applies to the lease's own lock, even if it's called through another namespace", async () => {
     const name = fixture.name();
     const own = fixture.client({ namespace: "a" }).locks.readWrite(name);
     const lease = await own.write.acquire();
@@ -99,7 +99,7 @@ onEveryEngine("a conversion", (fixture) => {
     expect(await lease.release()).toBe("released");
   });
 
-  it("refuses a lease of another kind, whose weight it would change", async () => {
+  it("rejects a semaphore lease and leaves its permits held", async () => {
     const { locks } = fixture.client();
     const pool = locks.semaphore(fixture.name(), { permits: 3 });
     const lease = await pool.acquire({ weight: 3 });
@@ -110,7 +110,7 @@ onEveryEngine("a conversion", (fixture) => {
   });
 });
 
-onEveryEngine("within", (fixture) => {
+onEveryEngine("the within option", (fixture) => {
   it("refuses a lease of another namespace", async () => {
     const name = fixture.name();
     const foreign = await fixture.client({ namespace: "a" }).locks.acquire(name);
@@ -121,13 +121,13 @@ onEveryEngine("within", (fixture) => {
     expect(foreign.remainingMs()).toBeGreaterThan(0);
   });
 
-  it("accepts a lease that another client has of the same lock", async () => {
+  it("accepts a lease on the same lock from another client", async () => {
     const outer = await fixture.client().locks.acquire(fixture.name());
     const inner = await fixture.client().locks.acquire(outer.name, { within: outer });
     expect(inner.fence).toBe(outer.fence);
   });
 
-  it("does not begin work under an adopted lease that has ended", async () => {
+  it("rejects with lost and doesn't run the callback if the adopted lease was already released", async () => {
     const lease = await fixture.client().locks.acquire(fixture.name());
     const { locks } = fixture.client();
     const adopted = locks.adopt(lease.toJSON());
@@ -140,9 +140,9 @@ onEveryEngine("within", (fixture) => {
   });
 });
 
-onEveryEngine("a conversion", (fixture) => {
+onEveryEngine("upgrade() and downgrade()", (fixture) => {
   it.each(["upgrade", "downgrade"] as const)(
-    "by %s is refused for a mutex, and leaves it held",
+    "%s rejects an adopted mutex lease with kind-mismatch, and leaves it held",
     async (convert) => {
       for (const locks of [fixture.client().locks, createLocks({ store: memoryStore() })]) {
         const lease = await locks.acquire(fixture.name());

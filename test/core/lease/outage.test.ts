@@ -9,9 +9,9 @@ const never = () => new Promise<Response>(() => {});
 const readOnly: typeof fetch = async () => Response.json({ error: "READONLY" }, { status: 400 });
 
 const OUTAGES: Record<string, typeof fetch> = {
-  "requests get no answer": never,
+  "requests get no response": never,
   "replies are lost": (...request) => fetch(...request).then(never),
-  "a proxy answers 503": async () => new Response("", { status: 503 }),
+  "a proxy returns 503": async () => new Response("", { status: 503 }),
   "the server is read-only": readOnly,
 };
 
@@ -23,7 +23,7 @@ onEveryEngine("P15 a renewed lease", (fixture) => {
       { count: 1, ttlMs: 30_000, roundTripMs: 80 },
       { count: 120, ttlMs: 10_000, roundTripMs: 80 },
     ])(
-      "survives until a second and a round trip before its end: $count of $ttlMs ms, $roundTripMs ms away",
+      "survives an outage that ends a second plus a round trip before expiry (leases: $count, TTL: $ttlMs ms, round trip: $roundTripMs ms)",
       async ({ count, ttlMs, roundTripMs }) => {
         let isDown = false;
         const { locks } = await fixture.warmClient({
@@ -46,7 +46,7 @@ onEveryEngine("P15 a renewed lease", (fixture) => {
     );
   });
 
-  it("survives a server that takes longer to answer than the client waits before it asks again", async () => {
+  it("stays held if replies take longer than the interval between renewal retries", async () => {
     const { locks, network } = await fixture.warmClient({ timeoutMs: 5000 });
     const lease = await locks.acquire(fixture.name(), { ttlMs: 9000, renew: true });
     network.fail({ action: "delay-reply", delayMs: 2500, times: Number.POSITIVE_INFINITY });
@@ -56,7 +56,7 @@ onEveryEngine("P15 a renewed lease", (fixture) => {
     await locks.close();
   });
 
-  it.each([7000, 7250, 7500, 7750])("survives refusals that take a round trip, too: %i ms", async (ttlMs) => {
+  it.each([7000, 7250, 7500, 7750])("survives a read-only period in which each error takes a full round trip (TTL: %i ms)", async (ttlMs) => {
     const roundTripMs = 400;
     let isReadOnly = false;
     const { locks } = await fixture.warmClient({
@@ -74,7 +74,7 @@ onEveryEngine("P15 a renewed lease", (fixture) => {
     expect(await lease.release()).toBe("released");
   });
 
-  it("does not wait for the cleanup of the calls that failed in the outage", async () => {
+  it("stays held after an outage, even with 200 failed calls waiting for cleanup", async () => {
     const roundTripMs = 80;
     let isDown = false;
     const store = restStore({
@@ -100,7 +100,7 @@ onEveryEngine("P15 a renewed lease", (fixture) => {
     await locks.close();
   });
 
-  it("is not affected by a shard that does not answer", async () => {
+  it("stays held while a different shard is unresponsive", async () => {
     const rest = restStore({ ...restOptions(fixture), timeoutMs: 5000 });
     const silent = restStore({ ...restOptions(fixture), timeoutMs: 5000, fetch: never });
     const slotOf = (key: string) => Number(key.includes("frozen"));

@@ -28,7 +28,7 @@ const calls: Record<string, (locks: Locks, name: string, fail: () => void) => Pr
     fail();
     return locks.acquireAll([name, `${name}-too`]);
   },
-  async "the wait for a latch"(locks, name, fail) {
+  async "latch.wait"(locks, name, fail) {
     const latch = locks.latch(name, { count: 1 });
     await latch.countDown();
     fail();
@@ -45,7 +45,7 @@ const calls: Record<string, (locks: Locks, name: string, fail: () => void) => Pr
     fail();
     await lock.upgrade(lease);
   },
-  async "the write of update"(locks, name, fail) {
+  async "the write in update"(locks, name, fail) {
     await locks.update(name, () => {
       fail();
       return "rotated";
@@ -54,12 +54,12 @@ const calls: Record<string, (locks: Locks, name: string, fail: () => void) => Pr
   },
 };
 
-onEveryEngine("the rule for trying again", (f) => {
+onEveryEngine("retries during an outage", (f) => {
   describe.each([
     ["HTTP 503", UNAVAILABLE],
     ["a failover", FAILOVER],
-  ])("7 seconds of %s", (_, fault) => {
-    it.each(Object.entries(calls))("do not fail %s", async (_, call) => {
+  ])("after 7 seconds of %s", (_, fault) => {
+    it.each(Object.entries(calls))("%s succeeds, with fewer than 25 failed requests", async (_, call) => {
       const { locks, network } = await f.warmClient();
       await call(locks, f.name(), () => outage(network, fault, 7000));
       const failed = network.requests.filter(({ faults }) => faults.length > 0).length;
@@ -67,7 +67,7 @@ onEveryEngine("the rule for trying again", (f) => {
       expect(failed).toBeLessThan(25);
     });
 
-    it("do not fail once, or a job that may wait", async () => {
+    it('once() and a job with whenRunning: "wait" still run and record their results', async () => {
       const { cron, once, network } = cronClient(f);
       outage(network, fault, 7000);
       const job = { job: f.name(), occurrence: "1", whenRunning: "wait" } as const;
@@ -77,7 +77,7 @@ onEveryEngine("the rule for trying again", (f) => {
   });
 
   it.each(["once", "a job"])(
-    "%s returns a finished result soon, and records it in the background",
+    "%s returns its result promptly during an outage, and records it in the background",
     async (kind) => {
       const background: Promise<unknown>[] = [];
       const client = cronClient(f, { waitUntil: (work) => void background.push(work) });
@@ -100,7 +100,7 @@ onEveryEngine("the rule for trying again", (f) => {
     },
   );
 
-  it("a job keeps its lock until its end is recorded, and then releases it", async () => {
+  it("a job holds its lock until its result is recorded, and then releases it", async () => {
     const background: Promise<unknown>[] = [];
     const { cron, network } = cronClient(f, { waitUntil: (work) => void background.push(work) });
     const job = f.name();
@@ -113,7 +113,7 @@ onEveryEngine("the rule for trying again", (f) => {
     expect(await isHeld()).toBe(false);
   });
 
-  it("a late reply to the write of update causes one renewal at most", async () => {
+  it("a slow reply to the write in update() causes at most one renewal", async () => {
     const { locks, network } = await f.warmClient({ timeoutMs: 5000 });
     await locks.update(f.name(), () => "loads the scripts");
     await locks.request(f.name(), (lease) => lease.extend());
@@ -126,7 +126,7 @@ onEveryEngine("the rule for trying again", (f) => {
     expect(network.requests.length).toBeLessThanOrEqual(2);
   });
 
-  it('a function that throws has its lock released before the error, also with release: "background"', async () => {
+  it('request() releases the lock before rethrowing a callback error, even with release: "background"', async () => {
     const { locks, events } = await f.warmClient();
     const failing = locks.request(f.name(), { release: "background" }, () =>
       Promise.reject(new Error("failed")),

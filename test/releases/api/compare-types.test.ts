@@ -20,7 +20,7 @@ function breaksOf(before: string, now: string): string[] {
   return new TypeComparison(checker, { madeByPackage: [], opaque: [] }).compare(was, is, "reads", "f");
 }
 
-describe("a break is found", () => {
+describe("TypeComparison with breaking changes", () => {
   it.each([
     ["(o: { acks?: 1; url: 1 }) => 1", "(o: { url: 1 }) => 1", "f(o).acks: is gone"],
     ["(o: { a: 1 }) => 1", "(o: { a: 1; b: 1 }) => 1", "f(o).b: is new, and required"],
@@ -35,18 +35,18 @@ describe("a break is found", () => {
       "<T extends object>(work: () => T) => T",
       "f(work)(): was unknown, is object",
     ],
-  ])("from %s to %s", (before, now, line) => {
+  ])("reports the change from %s to %s", (before, now, line) => {
     expect(breaksOf(before, now)).toEqual([line]);
   });
 });
 
-describe("an addition is no break", () => {
+describe("TypeComparison with backward-compatible changes", () => {
   it.each([
     ["(o: { a: 1 }) => 1", "(o?: { a?: 1; b?: 1 }, more?: 1) => 1"],
     ["() => { a: 1 }", "() => { a: 1; b: 1 }"],
     ["() => { code: 'a' | 'b' }", "() => { code: 'a' | 'b' | 'c' }"],
     ["(work: (a: 1) => void) => 1", "(work: (a: 1, b: 1) => void) => 1"],
-  ])("from %s to %s", (before, now) => {
+  ])("allows the change from %s to %s", (before, now) => {
     expect(breaksOf(before, now)).toEqual([]);
   });
 });

@@ -71,7 +71,7 @@ beforeAll(async () => {
 });
 afterAll(() => project[Symbol.asyncDispose]());
 
-it("the examples of all releases pass the type check", async () => {
+it("the documentation examples of every release type-check against the current package", async () => {
   await reader.execute(
     process.execPath,
     [join(await installedPath("typescript"), "bin/tsc")],
@@ -86,7 +86,7 @@ describe.each(releases)("release $commit", ({ pages }) => {
       await rm(join(project.folder, "exports"), { force: true });
     });
 
-    it.each(snippets)("line $line runs", async (snippet) => {
+    it.each(snippets)("the example at line $line still runs against the current package", async (snippet) => {
       expect(await reader.run(snippet, project.folder)).toContain(REWORDED[snippet.note] ?? snippet.note);
     });
   });

@@ -37,7 +37,7 @@ async function openApiOf(module: string) {
 
 // No release imported these names, but `npm run tool -- aliases` packed them.
 it.each(["memory", "idempotency", "idempotency/express", "idempotency/fastify"])(
-  "@holdfast/%s still passes on the exports of the package",
+  "@holdfast/%s still re-exports the same names as the matching holdfast entry point",
   (path) => {
     const namesOf = (name: string) =>
       execFileSync(process.execPath, ["-p", `Object.keys(require("${name}")).join()`], {
@@ -49,25 +49,25 @@ it.each(["memory", "idempotency", "idempotency/express", "idempotency/fastify"])
   },
 );
 
-describe.each(RELEASES)("what release %s offered", { timeout: 180_000 }, (commit) => {
+describe.each(RELEASES)("backward compatibility with release %s", { timeout: 180_000 }, (commit) => {
   describe("imports", () => {
     let imports: Awaited<ReturnType<typeof compareImports>>;
     beforeAll(async () => {
       imports = await compareImports(commit, project.folder);
     });
 
-    it("every name is still there", () => {
+    it("every exported name still exists", () => {
       expect(imports.compared).toBeGreaterThan(400);
       expect(imports.missing).toEqual([]);
     });
 
-    it("no type has changed so that a program stops compiling", () => {
+    it("no exported type has an unexplained breaking change", () => {
       expect(imports.changed.filter(isUnexplained)).toEqual([]);
     });
   });
 
   it.each(Object.keys(PROGRAMS) as (keyof typeof PROGRAMS)[])(
-    "%s has every command and flag",
+    "%s still accepts every command and flag",
     async (file) => {
       const before = await callsInHelp(await buildProgram(commit, file));
       callsToday[file] ??= await callsInHelp(installed(file));
@@ -80,7 +80,7 @@ describe.each(RELEASES)("what release %s offered", { timeout: 180_000 }, (commit
     },
   );
 
-  it("the service has every route and field, and requires no new one", async () => {
+  it("the service still has every route and field, and existing routes require no new fields", async () => {
     const before = await openApiOf(join(await releaseFolder(commit), "hono.js"));
     const today = await openApiOf(installed("hono.js"));
     expect(factsOf(before)).toContain("POST /v1/locks/{name}/acquire request.ttlMs");
@@ -89,7 +89,7 @@ describe.each(RELEASES)("what release %s offered", { timeout: 180_000 }, (commit
     expect(without(requiredOf(today), requiredOf(before)).filter(isOldRoute)).toEqual([]);
   });
 
-  it("every setting of the service and the command line is still read", () => {
+  it("every documented service and CLI environment variable still appears in the code", () => {
     const pages = readAll(
       ["docs/service/*.md", "docs/cli.md", "docs/reference/{settings,service,cli}.md"],
       releaseSources(commit),
@@ -100,7 +100,7 @@ describe.each(RELEASES)("what release %s offered", { timeout: 180_000 }, (commit
     expect(settings.filter((name) => !code.includes(name))).toEqual([]);
   });
 
-  it("every npm script that its pages told operators to run is still there", () => {
+  it("every npm script in the release's service guides still exists", () => {
     const pages = readAll("docs/{,guides/}service/{README,deploy,operations}.md", releaseSources(commit));
     const scriptsIn = (file: string) => JSON.parse(readFileSync(installed(file), "utf8")).scripts;
     // Scripts from a clone and from the `holdfast init` template.

@@ -34,14 +34,14 @@ for (const lockCount of [1, 2])
       return warm;
     }
 
-    it("a function that outlasts the TTL is renewed", async () => {
+    it("renews the lease if the callback runs longer than the TTL", async () => {
       const { names, key } = scene();
       await (await client()).locks.transaction(names, [], () => sleep(1500, append(key)), { ttlMs: 1000 });
       expect(await read(key)).toBe("abc");
     });
 
     describe("P3 no write is applied twice", () => {
-      it("when the reply is lost; only the replies of the writes are unknown", async () => {
+      it("reports success without writeReplies if the commit reply is lost", async () => {
         const { names, key } = scene();
         const { locks, network } = await client();
         network.fail({ action: "drop-reply", when: isCommit });
@@ -49,7 +49,7 @@ for (const lockCount of [1, 2])
         expect([result.written, result.writeReplies, await read(key)]).toEqual([true, undefined, "abc"]);
       });
 
-      it("when the reply about a failed write is lost, which is still reported", async () => {
+      it("still rejects with command-failed if the reply to a failed write is lost", async () => {
         const { names, key } = scene();
         const { locks, network } = await client();
         network.fail({ action: "drop-reply", when: isCommit });
@@ -62,7 +62,7 @@ for (const lockCount of [1, 2])
         expect(await read(key)).toBe("ab");
       });
 
-      it("when no answer ever arrives, and the outcome is reported as unknown", async () => {
+      it("rejects with unknown-outcome if every commit reply is lost", async () => {
         const { names, key } = scene();
         const { locks, network } = await client();
         network.fail({ action: "drop-reply", times: Number.POSITIVE_INFINITY, when: isCommit });
@@ -72,8 +72,8 @@ for (const lockCount of [1, 2])
       });
     });
 
-    describe("P13 stopped after each of its commands", () => {
-      it("the acquire still reads", async () => {
+    describe("P13 when the script is interrupted after any of its commands", () => {
+      it("an interrupted acquire still returns the read replies", async () => {
         const { locks } = await client();
         const { outcomes } = await atEveryPoint(fixture, async (stop) => {
           const { names, key } = scene();
@@ -93,7 +93,7 @@ for (const lockCount of [1, 2])
       });
 
       it.each(["nobody", "a waiter"])(
-        "a half-done write is reported, and the locks go to %s",
+        "a partial write rejects with unknown-outcome and releases the locks, with %s in the queue",
         async (next) => {
           const { locks } = await client();
           const { outcomes } = await atEveryPoint(fixture, async (stop) => {

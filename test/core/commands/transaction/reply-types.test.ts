@@ -10,8 +10,8 @@ import { onRealEngine } from "../../../support/fixture.ts";
 
 // The type checker verifies the types, and the server verifies the values.
 
-onRealEngine("the replies of a transaction", (fixture) => {
-  it("have the types that their commands give", async () => {
+onRealEngine("transaction reply types", (fixture) => {
+  it("infers each reply's type from its command", async () => {
     const { locks } = fixture.client();
     const [hash, set, zset, none] = [fixture.name(), fixture.name(), fixture.name(), fixture.name()];
     await locks.transaction([hash, set, zset], [], () => [
@@ -53,7 +53,7 @@ onRealEngine("the replies of a transaction", (fixture) => {
     ]);
   });
 
-  it("have their types if the reads are made with map", async () => {
+  it("infers reply types for reads built with map()", async () => {
     const keys = [fixture.name(), fixture.name()];
     const { locks } = fixture.client();
     const { readReplies } = await locks.transaction(
@@ -65,7 +65,7 @@ onRealEngine("the replies of a transaction", (fixture) => {
     expect(readReplies).toEqual([null, null]);
   });
 
-  it("may be made up by a test's stub", async () => {
+  it("lets a test stub return its own replies without a type error", async () => {
     const stub: Pick<Locks, "transaction"> = {
       async transaction(_locks, reads, fn) {
         const readReplies = reads.map(() => "7");
@@ -78,7 +78,7 @@ onRealEngine("the replies of a transaction", (fixture) => {
     vi.spyOn(stub, "transaction").mockResolvedValue({ written: false, readReplies: ["8"], writeReplies: [] });
   });
 
-  it("include the clock of the server", async () => {
+  it("returns the server's time for a TIME read", async () => {
     const key = fixture.name();
     const { readReplies } = await fixture
       .client()
@@ -88,7 +88,7 @@ onRealEngine("the replies of a transaction", (fixture) => {
     expect(await fixture.gateway.command("GET", key)).toBe(seconds);
   });
 
-  it("may be cast, and are of any type where the compiler does not know the command", async () => {
+  it("allows casts, and falls back to Reply if the command isn't known at compile time", async () => {
     const { locks } = fixture.client();
     const key = fixture.name();
     const decide: TransactionFunction = ([value]) => [["SET", key, (value as string | null) ?? "a"]];

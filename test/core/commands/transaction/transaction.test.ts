@@ -33,8 +33,8 @@ onEveryEngine("transaction", (fixture) => {
     return name;
   }
 
-  describe("reads with the grant and writes with the release", () => {
-    it("in two round trips for several locks, and returns the replies", async () => {
+  describe("reads and writes", () => {
+    it("takes two round trips for several locks, and returns the read and write replies", async () => {
       const { locks, network } = fixture.client();
       const [ada, bob] = [await account(50), await account(0)];
       await transfer(locks, ada, bob, 10);
@@ -45,7 +45,7 @@ onEveryEngine("transaction", (fixture) => {
       expect([await holders(ada), await holders(bob)]).toEqual([[], []]);
     });
 
-    it("in two round trips for one lock, with every kind of reply", async () => {
+    it("takes two round trips for one lock, and returns null, string, integer, and array replies", async () => {
       const { locks, network } = fixture.client();
       const [key, missing] = [fixture.name(), fixture.name()];
       await locks.transaction(key, [], () => [["hset", key, "é", "😀", "n", 1.5]]);
@@ -67,7 +67,7 @@ onEveryEngine("transaction", (fixture) => {
       expect(network.requests).toHaveLength(2);
     });
 
-    it("writes nothing if the function returns nothing or throws, and releases the locks", async () => {
+    it("writes nothing and releases the locks if the callback returns nothing or throws", async () => {
       const { locks } = fixture.client();
       const [ada, bob] = [await account(5), await account(0)];
       expect(await transfer(locks, ada, bob, 10)).toEqual({
@@ -80,7 +80,7 @@ onEveryEngine("transaction", (fixture) => {
       expect([await holders(ada), await holders(bob)]).toEqual([[], []]);
     });
 
-    it.each([0, 1, 2])("reads what the holder of lock %i wrote while it waited", async (busy) => {
+    it.each([0, 1, 2])("reads the value written while it waited for the lock at index %i", async (busy) => {
       const names = [fixture.name(), fixture.name(), fixture.name()].sort();
       const [name, key] = [names[busy] as string, fixture.name()];
       const { locks } = fixture.client();
@@ -106,7 +106,7 @@ onEveryEngine("transaction", (fixture) => {
       expect(funds.reduce((sum, one) => sum + one)).toBe(30);
     });
 
-    it("does not take keys that look like those of a lock for one", async () => {
+    it("doesn't mistake data keys for a lock's internal keys when their names look similar", async () => {
       const key = fixture.name();
       const reads = [["MGET", key, "b", "c", "d", `${key}:gone`]];
       await fixture.client().locks.transaction([fixture.name(), fixture.name()], reads, () => reads);
@@ -114,8 +114,8 @@ onEveryEngine("transaction", (fixture) => {
     });
   });
 
-  describe("reports a command that fails, and releases the locks", () => {
-    it("a read, before the function runs", async () => {
+  describe("when a command fails", () => {
+    it("a failed read rejects with command-failed, skips the callback, and releases the lock", async () => {
       const [ada, fn] = [await account(1), vi.fn()];
       const failed = fixture.client().locks.transaction(
         ada,
@@ -135,7 +135,7 @@ onEveryEngine("transaction", (fixture) => {
       expect([fn.mock.calls, await holders(ada)]).toEqual([[], []]);
     });
 
-    it("a write: those before it stay, and those after it do not run", async () => {
+    it("a failed write keeps earlier writes, skips later ones, and releases the locks", async () => {
       const [ada, bob] = [await account(50), await account(0)];
       const error = await fixture
         .client()
@@ -158,25 +158,25 @@ onEveryEngine("transaction", (fixture) => {
     });
   });
 
-  describe("P12 refuses", () => {
+  describe("P12 argument validation", () => {
     const MISTAKES: [string, unknown, string][] = [
-      ["one command that is not in a list", ["GET", "a"], "each an array"],
-      ["a command in one string", [["GET a"]], "each argument as a separate element"],
+      ["a command that isn't wrapped in an array", ["GET", "a"], "each an array"],
+      ["a command and its arguments in one string", [["GET a"]], "each argument as a separate element"],
       ["a command without declared keys", [["flushall"]], "FLUSHALL, which isn't supported"],
       ["too few arguments", [["SMISMEMBER", "a"]], "has 1 arguments, but needs 2 or more"],
       ["too many arguments", [["GET", "a", "b"]], "has 2 arguments, but needs 1."],
       ["more arguments than Lua can pass", [["MGET", ...Array(1000).fill("a")]], "more than 999"],
       ["too many commands", Array(1001).fill(["GET", "a"]), "at most 1000"],
-      ["too many arguments in all", Array(21).fill(["MGET", ...Array(999).fill("a")]), "at most 20000"],
+      ["too many arguments in total", Array(21).fill(["MGET", ...Array(999).fill("a")]), "at most 20000"],
       ["undefined", [["HGET", "a", undefined]], "of type undefined"],
       ["NaN", [["LINDEX", "a", Number.NaN]], "is NaN"],
       ["a lone surrogate", [["GET", "\ud800"]], "lone surrogate"],
-      ["the keys of locks", [["GET", "holdfast:{a}"]], "belong to Holdfast"],
+      ["a key that belongs to Holdfast", [["GET", "holdfast:{a}"]], "belong to Holdfast"],
     ];
     const refusal = (text: string) => ({ code: "invalid-argument", message: expect.stringContaining(text) });
 
     it.each([...MISTAKES, ["a write", [["INCR", "a"]], "a write command"]])(
-      "in the reads, before any request: %s",
+      "rejects invalid reads before sending a request: %s",
       async (_, reads, text) => {
         const { locks, network } = fixture.client();
         await expect(locks.transaction("a", reads as never, () => {})).rejects.toMatchObject(refusal(text));
@@ -186,15 +186,15 @@ onEveryEngine("transaction", (fixture) => {
 
     it.each([
       ...MISTAKES,
-      ["half a pair", [["HSET", "a", "b", 1, "c"]], "last pair"],
-      ["a price with cents", [["HINCRBY", "a", "funds", -19.99]], "argument 3 of write 2"],
-      ["an amount as text", [["DECRBY", "a", "0.5"]], "must be a 64-bit integer"],
+      ["a field without a value", [["HSET", "a", "b", 1, "c"]], "last pair"],
+      ["a fractional increment", [["HINCRBY", "a", "funds", -19.99]], "argument 3 of write 2"],
+      ["a fractional decrement as a string", [["DECRBY", "a", "0.5"]], "must be a 64-bit integer"],
       ["a fraction of a second", [["EXPIRE", "a", 1.5]], "must be a 64-bit integer"],
-      ["a TTL that has run out", [["SET", "a", "b", "EX", 0]], "must be an integer, 1 or greater"],
-      ["options that exclude each other", [["SET", "a", "b", "nx", "XX"]], "cannot have both NX and XX"],
-      ["a TTL without its option", [["SET", "a", "b", 60]], "is not a valid option"],
-      ["the same as an option of SET", [["SET", "ex", "px", "NX", "ex", 1.5]], "argument 5 of write 2"],
-    ])("in the writes, before any of them runs: %s", async (_, writes, text) => {
+      ["a TTL of 0", [["SET", "a", "b", "EX", 0]], "must be an integer, 1 or greater"],
+      ["mutually exclusive options", [["SET", "a", "b", "nx", "XX"]], "cannot have both NX and XX"],
+      ["a TTL without EX or PX", [["SET", "a", "b", 60]], "is not a valid option"],
+      ["a fractional TTL in a SET whose key and value look like options", [["SET", "ex", "px", "NX", "ex", 1.5]], "argument 5 of write 2"],
+    ])("rejects invalid writes before running any of them: %s", async (_, writes, text) => {
       const key = fixture.name();
       const fn = () => [["SET", key, 1], ...(writes as never[])];
       await expect(fixture.client().locks.transaction(key, [], fn)).rejects.toMatchObject(refusal(text));
@@ -206,12 +206,12 @@ onEveryEngine("transaction", (fixture) => {
       [["a", () => {}], "third argument"],
       [["a", [], () => {}, { attemptId: "a".repeat(20) }], 'cannot use "attemptId"'],
       [[["a", "b"], [], () => {}, { steal: true }], "multiple locks"],
-    ])("other arguments that cannot work: %j", async (args, text) => {
+    ])("rejects with invalid-argument for the arguments %j", async (args, text) => {
       const call = fixture.client().locks.transaction(...(args as Parameters<Locks["transaction"]>));
       await expect(call).rejects.toMatchObject(refusal(text));
     });
 
-    it("a quorum, the lock service and the memory store, before any request", async () => {
+    it("rejects on a quorum, the lock service, or the memory store, without sending a request", async () => {
       const fetch = vi.fn();
       const nodes = [1, 2, 3].map((n) => restStore({ url: `http://127.0.0.1:${n}`, token: TOKEN, fetch }));
       for (const locks of [
@@ -226,7 +226,7 @@ onEveryEngine("transaction", (fixture) => {
     });
   });
 
-  it("knows the keys of each command, and whether it writes, as the server does", async () => {
+  it("the command table matches the server on each command's arity, keys, and write flag", async () => {
     let compared = 0;
     for (const [name, { arity, isKey, isRead }] of commandRules()) {
       const [info] = (await redis("COMMAND", "INFO", name)) as [[string, number, string[]] | null];
@@ -250,7 +250,7 @@ onEveryEngine("transaction", (fixture) => {
     ["MSETEX 2 k1 a k2 b EX 5", "write"],
     ["JSON.MSET k1 $ 1 k2 $ 2", "write"],
     ["JSON.MGET k1 k2 $", "read"],
-  ] as const)("knows the keys of %s, which is a %s", (command, kind) => {
+  ] as const)("finds the keys in %s and accepts it as a %s", (command, kind) => {
     const words = command.split(" ");
     expect(parseBatch(kind, [words]).keys).toEqual(command.match(/k\d/g));
     if (kind === "write") expect(() => parseBatch("read", [words])).toThrow("a write command");

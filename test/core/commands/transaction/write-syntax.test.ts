@@ -156,16 +156,16 @@ function refusalOf(words: readonly string[]): string {
   }
 }
 
-it("every command of the table has a correct example here", () => {
+it("every command in WRITE_SYNTAX has a valid example in this file", () => {
   const namesOf = (groups: readonly string[]) => groups.flatMap((names) => names.split(" ")).sort();
   expect(namesOf(CORRECT.map(([names]) => names))).toEqual(namesOf(Object.keys(WRITE_SYNTAX)));
 });
 
-onRealEngine("the arguments of a write", (fixture) => {
+onRealEngine("validation of transaction write commands", (fixture) => {
   const tryWrites = (writes: readonly (readonly string[])[]) =>
     fixture.gateway.command("EVAL", TRY_WRITES, 0, JSON.stringify(writes)) as Promise<string[]>;
 
-  it("P12 are refused before anything is sent if all servers refuse them, and only then", async () => {
+  it("P12 rejects the same arguments as the server, apart from known exceptions", async () => {
     const server = serverOf((await fixture.gateway.command("INFO", "server")) as string);
     const lacks = (words: readonly string[]) =>
       LACKS.some(([servers, writes]) => servers.test(server) && writes.test(words.join(" ")));

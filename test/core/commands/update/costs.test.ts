@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { Locks } from "../../../../packages/sdk/core/index.ts";
 import { onRealEngine } from "../../../support/fixture.ts";
 
-onRealEngine("what writes with a release cost", (fixture) => {
+onRealEngine("billed Redis commands", (fixture) => {
   /** The first call loads the scripts. */
   async function billed(call: (locks: Locks, key: string) => Promise<unknown>): Promise<number> {
     const [{ locks }, key] = [fixture.client(), fixture.name()];
@@ -12,7 +12,7 @@ onRealEngine("what writes with a release cost", (fixture) => {
     return (await fixture.gateway.meter.read()).billedCommands;
   }
 
-  it("five commands more than the lock: the read, the time, the mark that writing has begun, the write, and its receipt", async () => {
+  it("update() and a transaction with one read and one write cost five more commands than request()", async () => {
     const expected = 5 + (await billed((locks, key) => locks.request(key, () => {})));
     expect(await billed((locks, key) => locks.update(key, (value) => `${value}.`))).toBe(expected);
     expect(await billed((locks, key) => locks.transaction(key, [["GET", key]], () => [["INCR", key]]))).toBe(

@@ -37,7 +37,7 @@ onEveryEngine("update under faults", (fixture) => {
     };
   }
 
-  it("a value that is too large for a reply leaves the lock free", async () => {
+  it("rejects with too-large and releases the lock if the stored value exceeds the reply size limit", async () => {
     const key = fixture.name();
     await fixture.gateway.command("SET", key, "a large value");
     const { locks } = await client(async (url, init) => {
@@ -53,8 +53,8 @@ onEveryEngine("update under faults", (fixture) => {
     await vi.waitFor(async () => expect((await locks.inspect(key)).holders).toEqual([]));
   });
 
-  describe("a lease that is not held writes nothing", () => {
-    it("after a forced release that the holder has not noticed", async () => {
+  describe("when the lease is no longer held", () => {
+    it("rejects with lost and writes nothing after a forced release that the holder hasn't noticed", async () => {
       const key = fixture.name();
       const late = (await client()).locks.update(key, async () => {
         await fixture.client().locks.forceRelease(key);
@@ -65,7 +65,7 @@ onEveryEngine("update under faults", (fixture) => {
       expect(await read(key)).toBe("theirs");
     });
 
-    it("after the database has lost the lock", async () => {
+    it("rejects with lost and writes nothing if the lock's key was deleted", async () => {
       const key = fixture.name();
       const late = (await client()).locks.update(key, async () => {
         await fixture.gateway.command("DEL", `holdfast:{${key}}`);
@@ -75,14 +75,14 @@ onEveryEngine("update under faults", (fixture) => {
       expect(await read(key)).toBeNull();
     });
 
-    it("after it has expired during the function", async () => {
+    it("rejects with lost and writes nothing if the lease expired during the callback", async () => {
       const key = fixture.name();
       const late = (await client()).locks.update(key, () => sleep(600, "mine"), { ttlMs: 500, renew: false });
       await expect(late).rejects.toMatchObject({ code: "lost", reason: "expired" });
       expect(await read(key)).toBeNull();
     });
 
-    it("after an adopter has released it", async () => {
+    it("rejects with lost and writes nothing if another client adopted and released the lease", async () => {
       const key = fixture.name();
       const handedOver = (await client()).locks.update(key, async (_, lease) => {
         await fixture.client().locks.adopt(lease.toJSON()).release();
@@ -92,7 +92,7 @@ onEveryEngine("update under faults", (fixture) => {
       expect(await read(key)).toBeNull();
     });
 
-    it("after the function has released it", async () => {
+    it("rejects with invalid-argument and writes nothing if the callback released the lease", async () => {
       const key = fixture.name();
       const release = (_: unknown, lease: Lease) => lease.release().then(() => "mine");
       await expect((await client()).locks.update(key, release)).rejects.toMatchObject({
@@ -102,15 +102,15 @@ onEveryEngine("update under faults", (fixture) => {
     });
   });
 
-  describe("P3 a repeated request does not write over a successor", () => {
-    it("when a lost reply is retried", async () => {
+  describe("P3 when the write is retried after a lost reply", () => {
+    it("succeeds without overwriting the next holder's value", async () => {
       const key = fixture.name();
       const { locks } = await client(losingReply(() => successor(key)));
       expect(await locks.update(key, () => "mine")).toBe("mine");
       expect(await read(key)).toBe("theirs");
     });
 
-    it("and a conflict stays one, even if many others have had the key, and it has its old value again", async () => {
+    it("still reports a conflict, even if later updates restored the key's original value", async () => {
       const key = fixture.name();
       const others = async () => {
         const { locks } = fixture.client();
@@ -123,11 +123,11 @@ onEveryEngine("update under faults", (fixture) => {
     });
   });
 
-  describe("an unknown outcome is reported as unknown", () => {
+  describe("when the outcome of the write is unknown", () => {
     it.each([
       ["drop-reply", "mine"],
       ["drop-request", null],
-    ] as const)("without any answer (%s), and the lock is released", async (action, value) => {
+    ] as const)("rejects with unknown-outcome and releases the lock if no reply arrives (%s)", async (action, value) => {
       const key = fixture.name();
       const { locks, network } = await client();
       network.fail({ action, times: ALWAYS, when: isWrite });
@@ -136,7 +136,7 @@ onEveryEngine("update under faults", (fixture) => {
       await vi.waitFor(async () => expect((await locks.inspect(key)).holders).toEqual([]));
     });
 
-    it("when a Redis client has repeated the write by itself, and only the repetition is refused", async () => {
+    it("rejects with unknown-outcome if the Redis client retries on its own and only the retry is refused", async () => {
       const key = fixture.name();
       const redis = new Redis({ url: fixture.gateway.url, token: TOKEN, responseEncoding: false });
       const locks = createLocks({ store: upstashStore(redis) });
@@ -157,8 +157,8 @@ onEveryEngine("update under faults", (fixture) => {
     });
   });
 
-  describe("P13 stopped after each of its commands", () => {
-    it("the acquire still reads the value", async () => {
+  describe("P13 when the script is interrupted after any of its commands", () => {
+    it("an interrupted acquire still returns the current value", async () => {
       const { locks } = await client();
       const { points } = await atEveryPoint(fixture, async (stop) => {
         const key = fixture.name();
@@ -200,7 +200,7 @@ onEveryEngine("update under faults", (fixture) => {
       expect(points).toBeGreaterThanOrEqual(4);
     });
 
-    it("a key that changes before the retry is kept, and a write is never reported as a conflict", async () => {
+    it("the retry doesn't overwrite a newer value, and an applied write is never reported as a conflict", async () => {
       const { outcomes } = await atEveryPoint(fixture, async (stop) => {
         const key = fixture.name();
         let replaced: unknown = "nothing";

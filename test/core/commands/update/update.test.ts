@@ -10,8 +10,8 @@ onEveryEngine("update", (fixture) => {
   const redis = (...args: (string | number)[]) => fixture.gateway.command(...args);
   const isFree = async (name: string) => (await fixture.client().locks.inspect(name)).holders.length === 0;
 
-  describe("changes one string", () => {
-    it("creates, changes and deletes it, and returns what it holds afterwards", async () => {
+  describe("writing a string value", () => {
+    it("creates, changes, and deletes the value, and returns the new value", async () => {
       const { locks } = fixture.client();
       const key = fixture.name();
       const seen: (string | null)[] = [];
@@ -26,7 +26,7 @@ onEveryEngine("update", (fixture) => {
       expect(seen).toEqual([null, "a", "", '{"é":"😀"}']);
     });
 
-    it("leaves it if the function returns undefined", async () => {
+    it("leaves the value and its TTL unchanged if the callback returns undefined", async () => {
       const key = fixture.name();
       await redis("SET", key, "kept");
       expect(await fixture.client().locks.update(key, () => {}, { valueTtlMs: 1000 })).toBe("kept");
@@ -43,7 +43,7 @@ onEveryEngine("update", (fixture) => {
     });
 
     it.each(["mine", null])(
-      "does not write %j over another data type that was created meanwhile",
+      "rejects with conflict instead of writing %j if the key became a hash during the callback",
       async (value) => {
         const key = fixture.name();
         const change = () => redis("HSET", key, "a", "b").then(() => value);
@@ -52,14 +52,14 @@ onEveryEngine("update", (fixture) => {
       },
     );
 
-    it("is part of holdfast/mutex", async () => {
+    it("is available on createMutexes()", async () => {
       const locks = createMutexes({ store: restStore({ url: fixture.gateway.url, token: TOKEN }) });
       expect(await locks.update(fixture.name(), increment)).toBe("1");
     });
   });
 
-  describe("holds the lock of the key", () => {
-    it("waits for a holder of that name, and reads what it wrote", async () => {
+  describe("locking", () => {
+    it("waits for the lock named after the key, and reads the previous holder's write", async () => {
       const key = fixture.name();
       const holder = await fixture.client().locks.acquire(key);
       const { locks, events } = fixture.client();
@@ -70,7 +70,7 @@ onEveryEngine("update", (fixture) => {
       expect(await updated).toBe("42");
     });
 
-    it("or the one that the option lock names", async () => {
+    it("uses the lock option as the lock name if it's given", async () => {
       const [key, lock] = [fixture.name(), fixture.name()];
       const named = await fixture.client().locks.update(key, (_, lease) => lease.name, { lock });
       expect([named, await redis("GET", key)]).toEqual([lock, lock]);
@@ -93,7 +93,7 @@ onEveryEngine("update", (fixture) => {
 
   describe("the TTL of the value", () => {
     it.each([
-      ["stays", {}, 50_000, 60_000],
+      ["is preserved by default", {}, 50_000, 60_000],
       ["is replaced by valueTtlMs", { valueTtlMs: 5000 }, 1, 5000],
     ])("%s", async (_, options, min, max) => {
       const key = fixture.name();
@@ -113,7 +113,7 @@ onEveryEngine("update", (fixture) => {
     });
   });
 
-  describe("writes only if the key still holds what was read", () => {
+  describe("conflict detection", () => {
     it.each([
       ["has expired", "1", ["PEXPIRE", 0], "none"],
       ["was deleted", "1", ["DEL"], "none"],
@@ -121,7 +121,7 @@ onEveryEngine("update", (fixture) => {
       ["was changed to the same new value", "1", ["SET", "2"], "2"],
       ["was created", null, ["SET", ""], ""],
       ["has become a list", null, ["RPUSH", "a"], "list"],
-    ] as const)("not if it %s", async (_, before, [command, ...args], after) => {
+    ] as const)("rejects with conflict and writes nothing if, after the read, the key %s", async (_, before, [command, ...args], after) => {
       for (const [result, options] of [["2"], ["2", { valueTtlMs: 60_000 }], [null]] as const) {
         const key = fixture.name();
         if (before !== null) await redis("SET", key, before, "PX", 60_000);
@@ -139,7 +139,7 @@ onEveryEngine("update", (fixture) => {
       }
     });
 
-    it("so clients of two namespaces lose no update that has returned", async () => {
+    it("loses no successful update when clients in two namespaces update the same key", async () => {
       const key = fixture.name();
       const store = restStore({ url: fixture.gateway.url, token: TOKEN });
       const add = (namespace: string) =>
@@ -158,8 +158,8 @@ onEveryEngine("update", (fixture) => {
     });
   });
 
-  describe("refuses", () => {
-    it("a key of another type, and releases the lock", async () => {
+  describe("invalid input", () => {
+    it("rejects with kind-mismatch and releases the lock if the key isn't a string", async () => {
       const key = fixture.name();
       await redis("HSET", key, "field", "1");
       const change = vi.fn(increment);
@@ -171,7 +171,7 @@ onEveryEngine("update", (fixture) => {
       expect(await isFree(key)).toBe(true);
     });
 
-    it.each([42, { total: 1 }, "\ud83d"])("the result %j, and releases the lock", async (result) => {
+    it.each([42, { total: 1 }, "\ud83d"])("rejects with invalid-argument and releases the lock if the callback returns %j", async (result) => {
       const key = fixture.name();
       await expect(fixture.client().locks.update(key, () => result as string)).rejects.toMatchObject({
         code: "invalid-argument",
@@ -183,14 +183,14 @@ onEveryEngine("update", (fixture) => {
     it.each([
       ["an empty key", ["", increment], "needs a key"],
       ["a lone surrogate", ["\ud83d", increment], "needs a key"],
-      ["a key of a lock", ["holdfast:{a}", increment], "belong to Holdfast"],
+      ["a key that belongs to Holdfast", ["holdfast:{a}", increment], "belong to Holdfast"],
       ["options before the function", ["key", {}, increment], "update(key, fn, options)"],
-      ["a misspelt option", ["key", increment, { valueTtl: 1 }], "valueTtlMs"],
+      ["a misspelled option", ["key", increment, { valueTtl: 1 }], "valueTtlMs"],
       ["a TTL of 0", ["key", increment, { valueTtlMs: 0 }], "valueTtlMs"],
       ["an initial TTL of 0", ["key", increment, { initialValueTtlMs: 0 }], "initialValueTtlMs"],
-      ["both TTLs", ["key", increment, { valueTtlMs: 1, initialValueTtlMs: 1 }], "either"],
+      ["valueTtlMs combined with initialValueTtlMs", ["key", increment, { valueTtlMs: 1, initialValueTtlMs: 1 }], "either"],
       ["an attemptId", ["key", increment, { attemptId: "shared-attempt" }], "attemptId"],
-    ])("P12 %s before any request", async (_, args, text) => {
+    ])("P12 rejects %s before sending a request", async (_, args, text) => {
       const { locks, network } = fixture.client();
       await expect(locks.update(...(args as Parameters<typeof locks.update>))).rejects.toMatchObject({
         code: "invalid-argument",
@@ -199,7 +199,7 @@ onEveryEngine("update", (fixture) => {
       expect(network.requests).toEqual([]);
     });
 
-    it("a quorum, which keeps no values", async () => {
+    it("rejects on a quorum store without sending a request", async () => {
       const fetch = vi.fn();
       const nodes = [1, 2, 3].map((n) => restStore({ url: `http://127.0.0.1:${n}`, token: TOKEN, fetch }));
       await expect(createLocks({ store: quorumStore(nodes) }).update("key", increment)).rejects.toMatchObject(
