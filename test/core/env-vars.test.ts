@@ -24,13 +24,13 @@ function setVariables(variables: Record<string, string>): void {
   for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value);
 }
 
-onEveryEngine("settings", (f) => {
+onEveryEngine("configuration from environment variables", (f) => {
   const database = () => ({ UPSTASH_REDIS_REST_URL: f.gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN });
   const store = () => restStore({ url: f.gateway.url, token: TOKEN });
   const isHeld = async (namespace: string, name: string) =>
     (await createLocks({ store: store(), namespace }).inspect(name)).holders.length > 0;
 
-  it("storeCommands sees the jobs of a client over the same variables", async () => {
+  it("storeCommands sees the jobs of a cron client that uses the same variables", async () => {
     const commands = storeCommands(restStore());
     setVariables({ ...database(), HOLDFAST_NAMESPACE: "shop" });
     const task = { job: f.name(), occurrence: "first" };
@@ -39,13 +39,13 @@ onEveryEngine("settings", (f) => {
     expect(records).toMatchObject([{ state: "succeeded" }]);
   });
 
-  it("a namespace may be a number, as a Worker's vars allow", async () => {
+  it("accepts a numeric HOLDFAST_NAMESPACE, which a Worker's vars can contain", async () => {
     const name = f.name();
     const locks = createLocks({ env: { ...database(), HOLDFAST_NAMESPACE: 2027 } });
     expect(await locks.request(name, () => isHeld("2027", name))).toBe(true);
   });
 
-  it("Vercel's database is used beside a HOLDFAST_REDIS_URL with the same host", async () => {
+  it("uses Vercel's KV_REST_API_URL if HOLDFAST_REDIS_URL has the same host", async () => {
     const env = {
       HOLDFAST_REDIS_URL: `rediss://default:s3cret@${new URL(f.gateway.url).hostname}:6379`,
       KV_REST_API_URL: f.gateway.url,
@@ -56,19 +56,19 @@ onEveryEngine("settings", (f) => {
   });
 
   it.each<[string, (url: string) => Record<string, string>]>([
-    ["plain", () => ({ ...database(), HOLDFAST_NAMESPACE: "shop" })],
+    ["with the standard Upstash names", () => ({ ...database(), HOLDFAST_NAMESPACE: "shop" })],
     [
-      "in the quotes that docker keeps",
+      "with the quotes that Docker leaves in their values",
       (url) => ({
         UPSTASH_REDIS_REST_URL: `"${url}"`,
         UPSTASH_REDIS_REST_TOKEN: `'${TOKEN}'`,
         HOLDFAST_NAMESPACE: '"shop"\r',
       }),
     ],
-    ["after a byte-order mark", () => ({ "\u{feff}HOLDFAST_NAMESPACE": "shop", ...database() })],
-    ["of Vercel", (url) => ({ KV_REST_API_URL: url, KV_REST_API_TOKEN: TOKEN, HOLDFAST_NAMESPACE: "shop" })],
+    ["with a leading byte-order mark", () => ({ "\u{feff}HOLDFAST_NAMESPACE": "shop", ...database() })],
+    ["with Vercel's KV_REST_API names", (url) => ({ KV_REST_API_URL: url, KV_REST_API_TOKEN: TOKEN, HOLDFAST_NAMESPACE: "shop" })],
     [
-      "of Vercel, behind a prefix",
+      "with prefixed KV_REST_API names",
       (url) => ({ SHOP_KV_REST_API_URL: url, SHOP_KV_REST_API_TOKEN: TOKEN, HOLDFAST_NAMESPACE: "shop" }),
     ],
     [
@@ -76,7 +76,7 @@ onEveryEngine("settings", (f) => {
       (url) => ({ UPSTASH_REDIS_URL: `"${url}"`, UPSTASH_REDIS_TOKEN: TOKEN, HOLDFAST_NAMESPACE: "shop" }),
     ],
     [
-      "of Upstash, beside short ones that would be refused",
+      "with the standard Upstash names, ignoring an invalid UPSTASH_REDIS_URL",
       () => ({
         ...database(),
         UPSTASH_REDIS_URL: "redis://default:s3cret@eu1-owl.upstash.io",
@@ -85,7 +85,7 @@ onEveryEngine("settings", (f) => {
       }),
     ],
     [
-      "behind a prefix, beside short ones of another database",
+      "with prefixed names, ignoring an UPSTASH_REDIS_URL for another database",
       (url) => ({
         SHOP_KV_REST_API_URL: url,
         SHOP_KV_REST_API_TOKEN: TOKEN,
@@ -94,7 +94,7 @@ onEveryEngine("settings", (f) => {
         HOLDFAST_NAMESPACE: "shop",
       }),
     ],
-  ])("the SDK, the command line and the service read the same from variables %s", async (_, variables) => {
+  ])("the SDK, CLI, and service get the same settings from variables %s", async (_, variables) => {
     const [env, name] = [variables(f.gateway.url), f.name()];
     setVariables(env);
     await createLocks().request(name, async () => {
@@ -108,19 +108,19 @@ onEveryEngine("settings", (f) => {
     expect(warn).not.toHaveBeenCalled();
   });
 
-  it("restStore() brings the namespace of its variables, also through a wrapper", async () => {
+  it("restStore() supplies HOLDFAST_NAMESPACE to the client, even through a store wrapper", async () => {
     const wrapped = { ...restStore({ env: { ...database(), HOLDFAST_NAMESPACE: "shop" } }) };
     const name = f.name();
     expect(await createLocks({ store: wrapped }).request(name, () => isHeld("shop", name))).toBe(true);
   });
 
-  it("the option comes before the variable", async () => {
+  it("the namespace option overrides HOLDFAST_NAMESPACE", async () => {
     const locks = createLocks({ env: { ...database(), HOLDFAST_NAMESPACE: "staging" }, namespace: "shared" });
     const name = f.name();
     expect(await locks.request(name, () => isHeld("shared", name))).toBe(true);
   });
 
-  it("clients that were created before the variables were loaded use their namespace", async () => {
+  it("clients use HOLDFAST_NAMESPACE even if they were created before the variables were set", async () => {
     const [locks, cron, once, name] = [createLocks(), createCron(), createOnce(), f.name()];
     await expect(locks.tryAcquire(name)).rejects.toThrow("found no database");
     setVariables({ ...database(), HOLDFAST_NAMESPACE: "shop" });
@@ -133,14 +133,14 @@ onEveryEngine("settings", (f) => {
     expect(await createOnce(inShop)(name, () => "second")).toMatchObject({ result: "first" });
   });
 
-  it("a client keeps its namespace once it has found its database", async () => {
+  it("a client ignores changes to HOLDFAST_NAMESPACE after it first connects", async () => {
     setVariables({ ...database(), HOLDFAST_NAMESPACE: "shop" });
     const lease = await createLocks().acquire(f.name());
     setVariables({ HOLDFAST_NAMESPACE: "other" });
     expect(await lease.release()).toBe("released");
   });
 
-  it("a staging Worker does not take the run of production", async () => {
+  it("staging and production Workers each run the same cron trigger if their namespaces differ", async () => {
     const ran: string[] = [];
     const scheduled = cloudflareCron<{ STAGE: string }>(f.name(), (_run, env) => void ran.push(env.STAGE));
     const trigger = { cron: "* * * * *", scheduledTime: Date.now() };
@@ -149,7 +149,7 @@ onEveryEngine("settings", (f) => {
     expect(ran).toEqual(["staging", "production"]);
   });
 
-  it("an outage names the host, but the service does not tell it to its callers", async () => {
+  it("outage errors include the database host in the SDK, but not in the service's responses", async () => {
     const { host } = new URL(f.gateway.url);
     const client = new Redis({ url: f.gateway.url, token: TOKEN, retry: { retries: 0 } });
     f.gateway.faults.inject({ action: "drop-request", times: Number.POSITIVE_INFINITY });
@@ -164,14 +164,14 @@ onEveryEngine("settings", (f) => {
     f.gateway.faults.clear();
   });
 
-  it("a database that is given in code does not follow the variable", async () => {
+  it("a client ignores HOLDFAST_NAMESPACE if its database URL is set in code", async () => {
     setVariables({ HOLDFAST_NAMESPACE: "shop" });
     const name = f.name();
     expect(await createLocks({ store: store() }).request(name, () => isHeld("holdfast", name))).toBe(true);
   });
 });
 
-it("a client with a store of its own warns once that it does not read HOLDFAST_NAMESPACE", () => {
+it("a client with an explicit store warns once that HOLDFAST_NAMESPACE is ignored", () => {
   setVariables({ HOLDFAST_NAMESPACE: "shop" });
   const store = restStore({ url: "http://127.0.0.1:1", token: "t" });
   createOnce({ store, namespace: "holdfast" });
@@ -183,29 +183,29 @@ it("a client with a store of its own warns once that it does not read HOLDFAST_N
   ]);
 });
 
-describe("an error names the variable, and no secret", () => {
+describe("errors for misconfigured environment variables", () => {
   const rest = (url: string) => ({ UPSTASH_REDIS_REST_URL: url, UPSTASH_REDIS_REST_TOKEN: "s3cret" });
   const call = async (env: object) => createLocks({ env }).acquire("a");
 
   it.each<[string, object, RegExp]>([
     [
-      "two databases with prefixes",
+      "two prefixed variables specify different databases",
       { SHOP_KV_REST_API_URL: "https://a.example", CACHE_KV_REST_API_URL: "https://b.example" },
       /CACHE_KV_REST_API_URL and SHOP_KV_REST_API_URL each specify a database/,
     ],
     [
-      "a prefix on the URL only",
+      "a prefixed URL has no matching token",
       { SHOP_KV_REST_API_URL: "https://a.example" },
       /SHOP_KV_REST_API_TOKEN is not/,
     ],
     [
-      "a name of the user's own",
+      "the Upstash URL variable has a custom prefix",
       { PROD_UPSTASH_REDIS_REST_URL: "https://a.example" },
       /PROD_UPSTASH_REDIS_REST_URL, pass restStore/,
     ],
-    ["only an address for TCP", { REDIS_URL: "redis://:s3cret@a.example" }, /REDIS_URL, pass ioredisStore/],
+    ["only a TCP REDIS_URL is set", { REDIS_URL: "redis://:s3cret@a.example" }, /REDIS_URL, pass ioredisStore/],
     [
-      "Vercel's database beside another one that the command line would use",
+      "HOLDFAST_REDIS_URL and KV_REST_API_URL have different hosts",
       {
         HOLDFAST_REDIS_URL: "rediss://:s3cret@a.example",
         KV_REST_API_URL: "http://127.0.0.1:1",
@@ -213,19 +213,19 @@ describe("an error names the variable, and no secret", () => {
       },
       /HOLDFAST_REDIS_URL and KV_REST_API_URL point to different hosts/,
     ],
-    ["a REST address under a name for TCP", { REDIS_URL: "https://a.example" }, /REDIS_URL, pass restStore/],
+    ["REDIS_URL contains a REST URL", { REDIS_URL: "https://a.example" }, /REDIS_URL, pass restStore/],
     [
-      "the short name without its token",
+      "UPSTASH_REDIS_URL is set without its token",
       { UPSTASH_REDIS_URL: "https://a.example" },
       /UPSTASH_REDIS_URL, also set UPSTASH_REDIS_TOKEN/,
     ],
     [
-      "an address for TCP under the short name",
+      "UPSTASH_REDIS_URL contains a TCP URL",
       { UPSTASH_REDIS_URL: "rediss://:s3cret@a.example", UPSTASH_REDIS_TOKEN: "s3cret" },
       /UPSTASH_REDIS_URL, pass ioredisStore/,
     ],
     [
-      "the short names beside another database that the command line would use",
+      "HOLDFAST_REDIS_URL and UPSTASH_REDIS_URL have different hosts",
       {
         HOLDFAST_REDIS_URL: "rediss://:s3cret@a.example",
         UPSTASH_REDIS_URL: "http://127.0.0.1:1",
@@ -233,25 +233,25 @@ describe("an error names the variable, and no secret", () => {
       },
       /HOLDFAST_REDIS_URL and UPSTASH_REDIS_URL point to different hosts/,
     ],
-    ["only a lock service", { HOLDFAST_URL: "https://a.example" }, /HOLDFAST_URL, call createClient/],
+    ["only the lock service's HOLDFAST_URL is set", { HOLDFAST_URL: "https://a.example" }, /HOLDFAST_URL, call createClient/],
     [
-      "the TCP address of an Upstash database",
+      "the REST URL variable contains an Upstash TCP URL",
       rest("rediss://default:s3cret@eu1-owl.upstash.io:6379"),
       /rediss:\/\/ .* Set UPSTASH_REDIS_REST_URL to https:\/\/eu1-owl\.upstash\.io,/,
     ],
     [
-      "the TCP address of another one",
+      "the REST URL variable contains a non-Upstash TCP URL",
       rest("rediss://:s3cret@a.example"),
       /Set UPSTASH_REDIS_REST_URL to the database's REST URL\. .*ioredisStore.* from holdfast\/redis/,
     ],
-    ["an invalid namespace", { HOLDFAST_NAMESPACE: "feature/cart" }, /HOLDFAST_NAMESPACE must be 1 to 64/],
-  ])("%s", async (_, env, message) => {
+    ["the namespace is invalid", { HOLDFAST_NAMESPACE: "feature/cart" }, /HOLDFAST_NAMESPACE must be 1 to 64/],
+  ])("name the variable without leaking secrets if %s", async (_, env, message) => {
     const error = await call(env).catch((thrown: Error) => thrown);
     expect(error).toMatchObject({ code: "invalid-argument", message: expect.stringMatching(message) });
     expect(String(error)).not.toContain("s3cret");
   });
 
-  it("a Worker is not sent to a TCP client", async () => {
+  it("don't suggest ioredis when running in a Cloudflare Worker", async () => {
     vi.stubGlobal(
       "WebSocketPair",
       class {

@@ -7,7 +7,7 @@ onEveryEngine("createMutexes", (f) => {
   const mutexes = () =>
     small.createMutexes({ store: small.restStore({ url: f.gateway.url, token: TOKEN, timeoutMs: 2000 }) });
 
-  it("shares names and queues with createLocks", async () => {
+  it("shares locks and wait queues with createLocks clients", async () => {
     const name = f.name();
     const { locks } = f.client();
     const few = mutexes();
@@ -25,7 +25,7 @@ onEveryEngine("createMutexes", (f) => {
     expect(served).toEqual(["all true", "few true"]);
   });
 
-  it("fails like createLocks, with the same classes", async () => {
+  it("fails with the same error codes and error classes as createLocks", async () => {
     const name = f.name();
     const held = await f.client().locks.semaphore(name, { permits: 2 }).acquire();
     await expect(mutexes().acquire(name)).rejects.toMatchObject({

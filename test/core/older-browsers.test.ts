@@ -45,8 +45,8 @@ function loadInOlderBrowser(globals: object = {}) {
   return { holdfast: page.holdfast as typeof core, asyncDispose };
 }
 
-onEveryEngine("a browser without Symbol.asyncDispose, which a polyfill defines later", (f) => {
-  it("gets its results, releases its locks, and can use compiled `await using`", async () => {
+onEveryEngine("the SDK in a browser where Symbol.asyncDispose is polyfilled after import", (f) => {
+  it("returns the request() result and releases the lock through the polyfilled symbol", async () => {
     const name = f.name();
     const { holdfast, asyncDispose } = loadInOlderBrowser();
     const { createLocks, restStore } = holdfast;
@@ -86,13 +86,13 @@ async function fetchWhole(url: string, { signal, ...init }: RequestInit): Promis
   return { ok, status, headers, text: async () => text } as Response;
 }
 
-onEveryEngine("a platform whose signals have no reason and whose fetch has no streams", (f) => {
+onEveryEngine("the SDK without AbortSignal.reason or streaming fetch, as in React Native", (f) => {
   const load = () => {
     const { holdfast } = loadInOlderBrowser({ AbortController: OldController, fetch: fetchWhole });
     return holdfast.createLocks({ store: holdfast.restStore({ url: f.gateway.url, token: TOKEN }) });
   };
 
-  it("gets a lock soon after it is free", async () => {
+  it("acquires a lock soon after its holder releases it", async () => {
     const name = f.name();
     const lease = await f.client().locks.acquire(name);
     const started = performance.now();
@@ -102,7 +102,7 @@ onEveryEngine("a platform whose signals have no reason and whose fetch has no st
     await mine.release();
   });
 
-  it("ends a cancelled wait with an AbortError, and leaves the queue", async () => {
+  it("rejects with an AbortError and leaves the queue when a wait is aborted", async () => {
     const name = f.name();
     const { locks } = f.client();
     await locks.acquire(name);
@@ -116,7 +116,7 @@ onEveryEngine("a platform whose signals have no reason and whose fetch has no st
     await vi.waitFor(async () => expect((await locks.inspect(name)).waiting).toBe(0));
   });
 
-  it("finds reason and throwIfAborted on a signal that it has passed", async () => {
+  it("provides reason and throwIfAborted() on a signal that was passed to request()", async () => {
     const cancel = new OldController();
     const signal = cancel.signal as unknown as AbortSignal;
     const { locks } = f.client();
@@ -128,7 +128,7 @@ onEveryEngine("a platform whose signals have no reason and whose fetch has no st
     await expect(async () => signal.throwIfAborted()).rejects.toBe(signal.reason);
   });
 
-  it("is notified of a loss with its reason", async () => {
+  it("aborts lease.signal with a 'lost' error as its reason when the lease expires", async () => {
     const lease = await load().acquire(f.name(), { ttlMs: 500 });
     await new Promise((resolve) => lease.signal.addEventListener("abort", resolve));
     expect(lease.signal.reason).toMatchObject({ code: "lost", reason: "expired" });

@@ -28,28 +28,28 @@ onEveryEngine("round trips", (fixture) => {
     return { roundTrips, requests };
   }
 
-  describe("until the answer", () => {
+  describe("until a call resolves", () => {
     it.each([
       ["await", 2],
       ["background", 1],
-    ] as const)("a free lock with release: %s takes %i", async (release, expected) => {
+    ] as const)("request() on a free lock with release: %s takes %i round trip(s)", async (release, expected) => {
       const cost = await measure(1, ({ locks }, name) => locks.request(name, { release }, () => {}));
       expect(cost).toEqual({ roundTrips: expect.closeTo(expected, 1), requests: 2 });
     });
 
-    it("an update takes 2", async () => {
+    it("update() takes 2 round trips", async () => {
       const cost = await measure(1, ({ locks }, key) => locks.update(key, increment));
       expect(cost).toEqual({ roundTrips: expect.closeTo(2, 1), requests: 2 });
     });
 
-    it("an update that leaves the value takes 1, with the release in the background", async () => {
+    it("update() takes 1 round trip if it leaves the value unchanged and releases in the background", async () => {
       const cost = await measure(1, ({ locks }, key) =>
         locks.update(key, () => {}, { release: "background" }),
       );
       expect(cost).toEqual({ roundTrips: expect.closeTo(1, 1), requests: 2 });
     });
 
-    it.each([30_000, 1000])("each of 20 updates at once takes 2.3 (ttlMs: %i)", async (ttlMs) => {
+    it.each([30_000, 1000])("20 concurrent updates average at most 2.3 round trips each (ttlMs: %i)", async (ttlMs) => {
       const cost = await measure(20, ({ locks }, key) => locks.update(key, increment, { ttlMs }));
       expect(cost.roundTrips).toBeLessThanOrEqual(2.3);
       expect(cost.requests).toBeLessThanOrEqual(4.5);
@@ -59,7 +59,7 @@ onEveryEngine("round trips", (fixture) => {
       [30_000, 2.3, 4.1],
       [2000, 1.3, 3.1],
     ])(
-      "each of 20 grants of %i ms takes at most %f, and %f requests",
+      "20 contending callers with ttlMs: %i average at most %f round trips and %f requests each",
       async (ttlMs, roundTrips, requests) => {
         const cost = await measure(20, ({ locks }, name) =>
           locks.request(name, { ttlMs }, () => sleep(RTT_MS)),

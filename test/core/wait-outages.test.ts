@@ -30,7 +30,7 @@ const WAITS: Record<string, Wait> = {
 
 const codeOf = (wait: Promise<unknown>): Promise<unknown> => wait.catch((error) => error.code ?? error);
 
-onEveryEngine("the end of a wait", (fixture) => {
+onEveryEngine("waiting for a busy lock", (fixture) => {
   describe.each(FAULTS)("if the database %s", (_, fault) => {
     it.each(Object.entries(WAITS))("%s rejects with unavailable", async (_, wait) => {
       const { name } = await heldName(fixture);
@@ -41,7 +41,7 @@ onEveryEngine("the end of a wait", (fixture) => {
       expect(await code).toBe("unavailable");
     });
 
-    it("all 100 of a client's waiters reject with unavailable, on time", async () => {
+    it("all 100 waiters of one client reject with unavailable when waitMs ends", async () => {
       const { name } = await heldName(fixture);
       const { locks, network } = fixture.client();
       const started = performance.now();
@@ -54,7 +54,7 @@ onEveryEngine("the end of a wait", (fixture) => {
       expect(performance.now() - started).toBeLessThan(10_100);
     });
 
-    it("a latch's wait rejects with unavailable", async () => {
+    it("latch.wait() rejects with unavailable", async () => {
       const { locks, network } = polling(fixture);
       const waiting = locks.latch(fixture.name(), { count: 1 }).wait();
       await sleep(1000);
@@ -63,9 +63,9 @@ onEveryEngine("the end of a wait", (fixture) => {
     });
 
     it.each([
-      ["only for the last poll", 9800, 10_000],
-      ["but recovers before the end", 2000, 8000],
-    ])("%s, 100 waiters reject with timeout", async (_, fromMs, untilMs) => {
+      ["only during the last poll", 9800, 10_000],
+      ["mid-wait and ends before waitMs", 2000, 8000],
+    ])("100 waiters reject with timeout if the outage occurs %s", async (_, fromMs, untilMs) => {
       const { name } = await heldName(fixture);
       const { locks, network } = fixture.client();
       const codes = Promise.all(Array.from({ length: 100 }, () => codeOf(locks.acquire(name))));
@@ -77,7 +77,7 @@ onEveryEngine("the end of a wait", (fixture) => {
       expect(new Set(await codes)).toEqual(new Set(["timeout"]));
     });
 
-    it("for one name only, a waiter for another name rejects with timeout", async () => {
+    it("a waiter rejects with timeout, not unavailable, if the outage affects only another lock", async () => {
       const [down, up] = [await heldName(fixture), await heldName(fixture)];
       const { locks, network } = fixture.client();
       const codes = Promise.all([down, up].map(({ name }) => codeOf(locks.acquire(name))));
@@ -87,7 +87,7 @@ onEveryEngine("the end of a wait", (fixture) => {
     });
   });
 
-  it("is a timeout for a latch if only its last poll hangs", async () => {
+  it("latch.wait() rejects with timeout if only its last poll hangs", async () => {
     const { locks, network } = fixture.client();
     const code = codeOf(locks.latch(fixture.name(), { count: 1 }).wait());
     await sleep(9800);
@@ -95,7 +95,7 @@ onEveryEngine("the end of a wait", (fixture) => {
     expect(await code).toBe("timeout");
   });
 
-  it("is a timeout if a slow database loses one reply, whenever that happens", async () => {
+  it("rejects with timeout if a slow database drops one request at any point in the wait", async () => {
     const { name } = await heldName(fixture);
     const codes = Array.from({ length: 16 }, async (_, i) => {
       const { locks, network } = polling(fixture);
@@ -107,7 +107,7 @@ onEveryEngine("the end of a wait", (fixture) => {
     expect(new Set(await Promise.all(codes))).toEqual(new Set(["timeout"]));
   });
 
-  it("is a timeout if only the last poll hangs, and another call saw an outage that has ended", async () => {
+  it("rejects with timeout if only the last poll hangs, even if another call saw an earlier outage", async () => {
     const [{ name }, other] = [await heldName(fixture), await heldName(fixture)];
     const { locks, network } = fixture.client();
     for (let i = 0; i < 3; i++) void codeOf(fixture.client().locks.acquire(name, { waitMs: 11_000 }));
@@ -123,7 +123,7 @@ onEveryEngine("the end of a wait", (fixture) => {
     network.clear();
   });
 
-  it("is a timeout if responses suddenly take 1,200 ms, whenever that starts", async () => {
+  it("rejects with timeout if responses slow to 1,200 ms late in the wait", async () => {
     const { name } = await heldName(fixture);
     const codes = Array.from({ length: 16 }, (_, i) => {
       const { locks, network } = polling(fixture);
@@ -139,7 +139,7 @@ onEveryEngine("the end of a wait", (fixture) => {
     expect(new Set(await Promise.all(codes))).toEqual(new Set(["timeout"]));
   });
 
-  it.each([400, 900, 1500])("is a timeout if every response takes %i ms", async (delayMs) => {
+  it.each([400, 900, 1500])("rejects with timeout if every response takes %i ms", async (delayMs) => {
     const { name } = await heldName(fixture);
     const codes: Promise<unknown>[] = [];
     for (let waitMs = 2000; waitMs < 6000; waitMs += 250) {

@@ -30,32 +30,32 @@ async function commandsOfRun(
   return sent;
 }
 
-describe("a run begins with the grant and finishes with the release", () => {
-  it.each(["skip", "queue", "allow"] as const)("with overlap: %s", async (overlap) => {
+describe("cron.run with combined lock and job commands", () => {
+  it.each(["skip", "queue", "allow"] as const)("sends only acquire-and-begin-job and finish-and-release-job with overlap: %s", async (overlap) => {
     expect(await commandsOfRun(memoryStore(), { overlap })).toEqual(CARRIED);
   });
 
-  it("in a cluster, unless it has a lock of its own, which is in another slot", async () => {
+  it("combines commands on Redis Cluster, except with overlap: allow, whose lock is in another slot", async () => {
     const cluster = () => ({ ...memoryStore(), slotOf: () => 0 });
     expect(await commandsOfRun(cluster())).toEqual(CARRIED);
     expect(await commandsOfRun(cluster(), { overlap: "allow" })).toEqual(SEPARATE);
   });
 });
 
-describe("a run sends separate requests", () => {
+describe("cron.run's fallback to separate lock and job commands", () => {
   const unknown = versionsDiffer("the Worker", "its Durable Object");
 
-  it("if it has only one attempt", async () => {
+  it("applies if attempts is 1, but not if it's 2", async () => {
     expect(await commandsOfRun(memoryStore(), { attempts: 1 })).toEqual(SEPARATE);
     expect(await commandsOfRun(memoryStore(), { attempts: 2 })).toEqual(CARRIED);
   });
 
-  it("to a store of an earlier copy of the package", async () => {
+  it("applies if the store comes from an older package version without combined commands", async () => {
     const { carriedJobCommands: _, ...earlier } = memoryStore() as Store & { carriedJobCommands: unknown };
     expect(await commandsOfRun(earlier)).toEqual(SEPARATE);
   });
 
-  it("when a single address turns out to hide a cluster", async () => {
+  it("applies if the database rejects a combined command with CROSSSLOT", async () => {
     const refusal = new HoldfastError("refused", "the database refused the request (CROSSSLOT).");
     const sent = await commandsOfRun(
       memoryStore(),
@@ -65,12 +65,12 @@ describe("a run sends separate requests", () => {
     expect(sent).toEqual(["acquire-and-begin-job", ...SEPARATE]);
   });
 
-  it("to a Durable Object that does not know the commands", async () => {
+  it("applies if the Durable Object doesn't support the combined commands", async () => {
     const sent = await commandsOfRun(memoryStore(), {}, (name) => CARRIED.includes(name) && unknown);
     expect(sent).toEqual(["acquire-and-begin-job", ...SEPARATE]);
   });
 
-  it("for its end, if that object was rolled back while it ran", async () => {
+  it("applies to finish and release if the Durable Object is rolled back to an older version mid-run", async () => {
     const sent = await commandsOfRun(
       memoryStore(),
       {},

@@ -5,13 +5,13 @@ import { cronClient, fails, startRun } from "./client.ts";
 
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
-onEveryEngine("deliveries that come together", (f) => {
+onEveryEngine("concurrent and duplicate cron deliveries", (f) => {
   const run = (options: CronRunOptions, fn: () => unknown = () => {}) => cronClient(f).cron.run(options, fn);
 
   it.each([
     ["has succeeded", () => {}],
-    ["was given up", fails("broken")],
-  ])("a duplicate of an occurrence that %s never takes the lock from a new one", async (_, fn) => {
+    ["has used all its attempts", fails("broken")],
+  ])("a duplicate of an occurrence that %s doesn't block a new occurrence", async (_, fn) => {
     const options = { job: f.name(), occurrence: "old", attempts: 1, throwOnFailure: false };
     await run(options, fn);
     const duplicate = cronClient(f);
@@ -26,7 +26,7 @@ onEveryEngine("deliveries that come together", (f) => {
   describe("with overlap: queue and lockAtLeastForMs", () => {
     const terms = { overlap: "queue", whenRunning: "wait", lockAtLeastForMs: 1000 } as const;
 
-    it.each([0, 1500])("one tick under two names runs once, if it takes %i ms", async (ms) => {
+    it.each([0, 1500])("runs one of two deliveries that arrive 300 ms apart with different IDs, if the job takes %i ms", async (ms) => {
       const job = f.name();
       const fn = vi.fn(() => pause(ms));
       const deliver = (laterMs: number) =>
@@ -36,7 +36,7 @@ onEveryEngine("deliveries that come together", (f) => {
       expect(fn).toHaveBeenCalledOnce();
     });
 
-    it("behind a long run, each tick runs once", async () => {
+    it("runs one delivery per lockAtLeastForMs interval when deliveries queue behind a long run", async () => {
       const job = f.name();
       const long = await startRun(cronClient(f).cron, { job, occurrence: "long", ...terms });
       const deliver = (laterMs: number) =>
@@ -48,14 +48,14 @@ onEveryEngine("deliveries that come together", (f) => {
     });
   });
 
-  it("a duplicate gets the result with its types", async () => {
+  it("a duplicate gets the stored result with its Date, Map, and BigInt values intact", async () => {
     const options = { job: f.name(), occurrence: "a" };
     const result = { at: new Date(0), sent: new Map([["ann", 1n]]) };
     await run(options, () => result);
     expect(await run(options)).toMatchObject({ why: "succeeded", result });
   });
 
-  it("a job that ends with a framework's redirect has succeeded", async () => {
+  it("a job that throws a redirect Response is recorded as succeeded", async () => {
     const options = { job: f.name(), occurrence: "a" };
     const redirect = Response.redirect("https://example.com/done");
     await expect(run(options, () => Promise.reject(redirect))).rejects.toBe(redirect);

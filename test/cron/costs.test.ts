@@ -7,7 +7,7 @@ import { cronClient } from "./client.ts";
 const MINUTE_MS = 60_000;
 const RUNS_PER_TRIM = 15;
 
-onRealEngine("what a job with a full history costs", (f) => {
+onRealEngine("the database cost of a cron job with a full history", (f) => {
   /** Returns the average cost per call. */
   async function costOf(call: () => Promise<unknown>, times = 1) {
     await f.gateway.meter.reset();
@@ -34,7 +34,7 @@ onRealEngine("what a job with a full history costs", (f) => {
   }
 
   it.each([{ schedule: "* * * * *" }, {}])(
-    "a run: 2 requests and at most 25 billed commands; a duplicate: 1 and 13 (%j)",
+    "a run costs 2 requests and at most 25 billed commands, and a duplicate costs 1 and 13 (%j)",
     async (options) => {
       const { next, again } = await fullJob(cronClient(f).cron, options);
       const { requests, billedCommands } = await costOf(next, RUNS_PER_TRIM);
@@ -44,12 +44,12 @@ onRealEngine("what a job with a full history costs", (f) => {
     },
   );
 
-  it("with separate requests, as over the lock service: 5 for a run, and 1 for a duplicate", async () => {
+  it("a run costs 5 requests and a duplicate costs 1 if lock and job commands are sent separately", async () => {
     const { next, again } = await fullJob(cronClient(f, { locks: f.client().locks }).cron);
     expect([await costOf(next), await costOf(again)]).toMatchObject([{ requests: 5 }, { requests: 1 }]);
   });
 
-  it("its history is trimmed by every 15th run, and by each skipped delivery", async () => {
+  it("the history is trimmed to 200 entries on every 15th run and on a skipped delivery", async () => {
     const { next, again, order, runs } = await fullJob(cronClient(f).cron);
     const lengths: unknown[] = [];
     for (let i = 0; i < RUNS_PER_TRIM + 2; i++) {
@@ -64,7 +64,7 @@ onRealEngine("what a job with a full history costs", (f) => {
   });
 
   it.each(["record", "order", "runs"] as const)(
-    "its key %s gets a TTL again after it was evicted",
+    "the next run recreates the job's evicted '%s' key with a TTL",
     async (key) => {
       const job = await fullJob(cronClient(f).cron);
       await f.gateway.command("DEL", job[key]);

@@ -11,9 +11,9 @@ onEveryEngine("cron.run under faults", (f) => {
   it.each([
     ["a lost reply", { action: "drop-reply" }],
     ["a lost request", { action: "drop-request" }],
-    ["a doubled request", { action: "duplicate" }],
-    ["an error status after the server acted", { action: "status", afterExecuting: true }],
-  ] as const)("P3 %s, for begin and finish: one attempt, one run, one success", async (_, fault) => {
+    ["a duplicated request", { action: "duplicate" }],
+    ["an error status after the command ran", { action: "status", afterExecuting: true }],
+  ] as const)("P3 runs the job once and records one success despite %s on both begin and finish", async (_, fault) => {
     const job = f.name();
     const { cron, network } = cronClient(f);
     for (const when of [BEGIN, FINISH]) network.fail({ ...fault, when });
@@ -31,7 +31,7 @@ onEveryEngine("cron.run under faults", (f) => {
     ["request", 1, { action: "drop-request" }],
     ["request", 2, { action: "drop-request" }],
   ] as const)(
-    "P4 if every %s of begin is lost, nothing runs and no attempt of %i is used",
+    "P4 doesn't run the job or use an attempt if every begin %s is lost (attempts: %i)",
     async (_, attempts, fault) => {
       const job = f.name();
       const work: Promise<unknown>[] = [];
@@ -52,7 +52,7 @@ onEveryEngine("cron.run under faults", (f) => {
     },
   );
 
-  it("a retry that cannot start: the call has the function's error, and lockAtLeastForMs still counts", async () => {
+  it("rejects with the job's error and still enforces lockAtLeastForMs if a retry can't start", async () => {
     const options = { job: f.name(), lockAtLeastForMs: 60_000 };
     const work: Promise<unknown>[] = [];
     const { cron, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
@@ -66,7 +66,7 @@ onEveryEngine("cron.run under faults", (f) => {
     expect(await cron.run({ ...options, occurrence: "b" }, () => 1)).toMatchObject({ why: "too-soon" });
   });
 
-  it("delayed repetitions of begin and finish have no effect", async () => {
+  it("ignores delayed duplicates of begin and finish requests", async () => {
     const job = f.name();
     const [first, second] = [cronClient(f), cronClient(f)];
     await expect(first.cron.run({ job, occurrence }, fails("first"))).rejects.toThrow("first");
@@ -81,7 +81,7 @@ onEveryEngine("cron.run under faults", (f) => {
     expect(await state()).toEqual(before);
   });
 
-  it("if the lease ends before the reply to its grant arrives, nothing runs and no attempt is used", async () => {
+  it("doesn't run the job or use an attempt if the lease expires before the acquire reply arrives", async () => {
     const job = f.name();
     const work: Promise<unknown>[] = [];
     const { cron, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
@@ -96,7 +96,7 @@ onEveryEngine("cron.run under faults", (f) => {
     expect(await cron.look(job, occurrence)).toMatchObject({ state: "idle", attempt: 0 });
   });
 
-  it("if the lease expires during a separate begin, nothing runs and no attempt is used", async () => {
+  it("doesn't run the job or use an attempt if the lease expires during a separate begin request", async () => {
     const job = f.name();
     const clock = movableClock();
     const work: Promise<unknown>[] = [];
@@ -117,7 +117,7 @@ onEveryEngine("cron.run under faults", (f) => {
     expect(await cron.look(job, occurrence)).toMatchObject({ state: "idle", attempt: 0 });
   });
 
-  it("a late request starts nothing, also when its lock has forgotten the delivery", async () => {
+  it("doesn't start an attempt for a late begin request, even if the lock's record was deleted", async () => {
     const work: Promise<unknown>[] = [];
     const { cron, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
     const [failed, gaveUp] = [f.name(), f.name()];
@@ -134,7 +134,7 @@ onEveryEngine("cron.run under faults", (f) => {
     expect(await cron.look(gaveUp, occurrence)).toMatchObject({ state: "idle", attempt: 0 });
   });
 
-  it("a delivery that gives up leaves the attempt of another one alone", async () => {
+  it("leaves another delivery's running attempt intact when giving up after lost replies", async () => {
     const options = { job: f.name(), occurrence };
     const other = await startRun(cronClient(f).cron, options);
     const work: Promise<unknown>[] = [];
@@ -149,7 +149,7 @@ onEveryEngine("cron.run under faults", (f) => {
     expect(await other.outcome).toMatchObject({ outcome: "ran", recorded: true });
   });
 
-  it("a success is recorded after a short outage of the store", async () => {
+  it("records a success after a short store outage", async () => {
     const { cron, network } = cronClient(f);
     const outcome = await cron.run({ job: f.name(), occurrence }, () => {
       // More than the store's own retries.
@@ -158,7 +158,7 @@ onEveryEngine("cron.run under faults", (f) => {
     expect(outcome).toMatchObject({ outcome: "ran", recorded: true });
   });
 
-  it("a success that cannot be recorded is reported as such", async () => {
+  it("returns the result with recorded: false if the success can't be stored", async () => {
     const clock = movableClock();
     const { cron, crash, events } = cronClient(f, { clock });
     const outcome = await cron.run({ job: f.name(), occurrence }, () => {
@@ -170,7 +170,7 @@ onEveryEngine("cron.run under faults", (f) => {
     expect(events).toContainEqual(expect.objectContaining({ type: "run-ended", recorded: false }));
   });
 
-  it("a run that ends after a later one has started is not recorded, and fails as lost", async () => {
+  it("rejects with lost and records nothing if the run finishes after a newer attempt has started", async () => {
     const job = f.name();
     const { cron } = cronClient(f);
     const first = await startRun(cronClient(f).cron, { job, occurrence }, "late");
@@ -184,7 +184,7 @@ onEveryEngine("cron.run under faults", (f) => {
     expect(await cron.look(job, occurrence)).toMatchObject({ state: "succeeded", result: '"second"' });
   });
 
-  it("the caller's signal aborts the function's signal, and ends a wait", async () => {
+  it("aborts the job's signal, or stops waiting, when the caller's signal aborts", async () => {
     const job = f.name();
     const [began, stop, waitOver] = [gate(), new AbortController(), new AbortController()];
     const { cron } = cronClient(f);

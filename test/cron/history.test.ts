@@ -60,7 +60,7 @@ onEveryEngine("cron history", (f) => {
     expect(fine?.lastSucceededAt?.getTime()).toBeCloseTo(before, -5);
   });
 
-  it("returns the missed scheduled times", async () => {
+  it("missed() returns the scheduled times that failed or never ran", async () => {
     const job = f.name();
     const { cron } = cronClient(f);
     const hour = 3_600_000;
@@ -77,7 +77,7 @@ onEveryEngine("cron history", (f) => {
     ]);
   });
 
-  it("reports the times that were missed before a run, but none that only a later schedule has", async () => {
+  it("calls onMissed with missed times, but doesn't apply a new schedule to times before the change", async () => {
     const job = f.name();
     const work: Promise<unknown>[] = [];
     const { cron } = cronClient(f, { waitUntil: (one) => void work.push(one) });
@@ -103,7 +103,7 @@ onEveryEngine("cron history", (f) => {
   });
 });
 
-onEveryEngine("the list of jobs", (f) => {
+onEveryEngine("the job list from cron.status()", (f) => {
   const run = (job: string) => cronClient(f).cron.run({ job, occurrence: "a", overlap: "allow" }, () => 1);
   async function runAll(prefix: string, count: number): Promise<string[]> {
     await f.gateway.command("FLUSHALL");
@@ -113,7 +113,7 @@ onEveryEngine("the list of jobs", (f) => {
   }
   const namesOf = (jobs: readonly JobStatus[]) => jobs.map(({ job }) => job);
 
-  it("has all jobs on its first page, independent of the number of runs", async () => {
+  it("returns all 60 jobs on the first page, even with 20,000 stored runs", async () => {
     const prefix = `${f.name()}-`;
     const names = await runAll(prefix, 60);
     // Create the keys that 20,000 runs would leave.
@@ -129,7 +129,7 @@ onEveryEngine("the list of jobs", (f) => {
     expect([namesOf(jobs), pages]).toEqual([names, 1]);
   });
 
-  it("lists several pages of jobs, each job once, and removes expired ones", async () => {
+  it("returns each job once across pages and omits expired jobs", async () => {
     const prefix = `${f.name()}-`;
     const names = await runAll(prefix, 130);
     const expired = names.slice(0, 20).flatMap((name) => jobKeys("holdfast", name));
@@ -140,7 +140,7 @@ onEveryEngine("the list of jobs", (f) => {
     expect((await allJobs(cron, prefix)).jobs).toHaveLength(110);
   });
 
-  it("finds jobs of the first release, which are in no list", async () => {
+  it("finds and indexes a job that's missing from the job index, as in the first release", async () => {
     const job = f.name();
     const list = "holdfast:jobs:{all}:names";
     await run(job);
@@ -151,14 +151,14 @@ onEveryEngine("the list of jobs", (f) => {
   });
 });
 
-onEveryEngine("a job is remembered", (f) => {
+onEveryEngine("retention of a job's records", (f) => {
   it.each([
-    ["1 * *", 120, "a monthly one"],
-    ["* * 1", 34, "a weekly one"],
-    ["* * *", 7, "a daily one"],
-    ["1 1 *", 366, "a yearly one"],
+    ["1 * *", 120, "a monthly job"],
+    ["* * 1", 34, "a weekly job"],
+    ["* * *", 7, "a daily job"],
+    ["1 1 *", 366, "a yearly job"],
   ])(
-    "0 H %s for at least %i days: %s does not run again, and is overdue when it stops",
+    "keeps the records of schedule '0 <hour> %s' for at least %i days (%s)",
     async (dates, days) => {
       const schedule = `0 ${distantHour()} ${dates}`;
       const job = f.name();

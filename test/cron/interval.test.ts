@@ -3,9 +3,9 @@ import { HOUR_MS } from "../../packages/sdk/runs/validate.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { cronClient } from "./client.ts";
 
-onEveryEngine("a job on a plain interval", (f) => {
+onEveryEngine("an interval job with lockAtLeastForMs and no schedule", (f) => {
   it.each([45_000, 5 * HOUR_MS])(
-    "runs in one of two processes with only lockAtLeastForMs: %i",
+    "runs once per %i ms interval when two processes trigger it",
     async (ms) => {
       const [options, work] = [{ job: f.name(), lockAtLeastForMs: ms }, vi.fn()];
       const processes = [cronClient(f).cron, cronClient(f).cron];
@@ -16,7 +16,7 @@ onEveryEngine("a job on a plain interval", (f) => {
     },
   );
 
-  it("runs again when that time is over, and has a history", async () => {
+  it("runs again after lockAtLeastForMs and records both runs in its history", async () => {
     const [options, { cron }] = [{ job: f.name(), lockAtLeastForMs: 300 }, cronClient(f)];
     const first = await cron.run(options, () => {});
     await new Promise((resolve) => setTimeout(resolve, options.lockAtLeastForMs + 10));

@@ -4,8 +4,8 @@ import { createCron } from "../../packages/sdk/cron/index.ts";
 import { jobKeys } from "../../packages/sdk/runs/commands/keys.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 
-onEveryEngine("the list of jobs", (fixture) => {
-  it("drops jobs that no longer exist as new ones run, although nobody reads it", async () => {
+onEveryEngine("the stored index of cron jobs", (fixture) => {
+  it("drops expired jobs as new jobs run, even if status() is never called", async () => {
     const { gateway } = fixture;
     const namespace = fixture.name();
     const cron = createCron({ store: restStore({ url: gateway.url, token: TOKEN }), namespace });
@@ -23,7 +23,7 @@ onEveryEngine("the list of jobs", (fixture) => {
     expect(names.length).toBeLessThan(250);
   });
 
-  it("stays about as long as the jobs that exist, if some expire for each that is new", async () => {
+  it("stays under 1.5 times the number of live jobs if one job expires for each new one", async () => {
     const { gateway } = fixture;
     const namespace = fixture.name();
     const cron = createCron({ store: restStore({ url: gateway.url, token: TOKEN }), namespace });

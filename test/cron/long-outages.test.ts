@@ -6,7 +6,7 @@ import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 
 // These outages begin with a job's start request and last longer than the job waits to start.
 
-onEveryEngine("a job whose first reply is lost", (f) => {
+onEveryEngine("a cron job whose first reply is lost in a long outage", (f) => {
   /** Creates a client whose first request executes. The response is lost, as are all requests for `outageMs`. */
   async function connect(outageMs: number) {
     const healthy = createCron({ store: restStore({ url: f.gateway.url, token: TOKEN }) });
@@ -30,7 +30,7 @@ onEveryEngine("a job whose first reply is lost", (f) => {
     return { cron, healthy, send, settle };
   }
 
-  it("stays within maxRequests, also after it has given up", async () => {
+  it("stays within maxRequests, including background cleanup after it rejects", async () => {
     const { cron, send, settle } = await connect(Number.POSITIVE_INFINITY);
     const running = cron.run({ job: f.name(), occurrence: "today", maxRequests: 21 }, () => "done");
     await expect(running).rejects.toMatchObject({ code: "unavailable" });
@@ -40,7 +40,7 @@ onEveryEngine("a job whose first reply is lost", (f) => {
   });
 
   it.each([{ ttlMs: 120_000 }, { maxRequests: 21 }])(
-    "leaves neither an attempt nor its lock behind when the database is back: %o",
+    "doesn't use an attempt or leave its lock held once the database recovers: %o",
     async (options) => {
       const { cron, healthy, settle } = await connect(15_000);
       const delivery = { job: f.name(), occurrence: "today", ...options };
@@ -53,13 +53,13 @@ onEveryEngine("a job whose first reply is lost", (f) => {
     },
   );
 
-  it("waits for its reply if it has only one attempt", async () => {
+  it("waits out a 15-second outage and runs if attempts is 1", async () => {
     const { cron } = await connect(15_000);
     const outcome = await cron.run({ job: f.name(), occurrence: "today", attempts: 1 }, () => "done");
     expect(outcome).toMatchObject({ outcome: "ran", result: "done" });
   });
 
-  it("keeps its only attempt, although it can withdraw nothing", async () => {
+  it("doesn't use up its only attempt, even if the outage prevents any cleanup", async () => {
     const { cron, healthy, settle } = await connect(Number.POSITIVE_INFINITY);
     const delivery = { job: f.name(), occurrence: "today", attempts: 1 };
     await expect(cron.run(delivery, () => "done")).rejects.toMatchObject({ code: "unavailable" });

@@ -21,7 +21,7 @@ onEveryEngine("maxRequests", (f) => {
     return client;
   }
 
-  it("covers a job that waits long, fails twice, and runs long", async () => {
+  it("a job stays within maxRequests when it waits for minutes, fails twice, and then runs for minutes", async () => {
     const job = f.name();
     const { cron, network } = await warmClient();
     const other = await startRun(cronClient(f).cron, { job, occurrence: "a" });
@@ -42,7 +42,7 @@ onEveryEngine("maxRequests", (f) => {
     expect(network.requests.length).toBeLessThanOrEqual(30);
   });
 
-  it("covers a call of once that waits long", async () => {
+  it("once() stays within maxRequests while waiting minutes for another caller's result", async () => {
     const key = f.name();
     const { once, network } = await warmClient();
     const began = gate();
@@ -57,7 +57,7 @@ onEveryEngine("maxRequests", (f) => {
     await first;
   });
 
-  it("refuses a ttlMs that needs more renewals, before any request", async () => {
+  it("cron.run rejects before sending a request if ttlMs needs more renewals than maxRequests allows", async () => {
     const { cron, network } = cronClient(f);
     const options = { job: "a", occurrence: "a", lockAtMostForMs: 600_000, ttlMs: 30_000, maxRequests: 30 };
     await expect(cron.run(options, () => {})).rejects.toThrow("omit ttlMs or set it to at least 257143");

@@ -77,12 +77,12 @@ describe("cron.run", () => {
     ["a result without a limit", { maxResultLength: 2_000_000 }, /^maxResultLength/],
     ["a bad flag", { throwOnFailure: "no" }, /^throwOnFailure must be true or false/],
   ];
-  it.each(cases)("%s", async (what, wrong, text) => {
+  it.each(cases)("rejects invalid options before sending a request: %s", async (what, wrong, text) => {
     const options = { job: "nightly", occurrence: NIGHT, ...wrong } as unknown as CronRunOptions;
     await expectMistake(() => cron.run(options, () => 1), text, what);
   });
 
-  it("no function, no options", async () => {
+  it("rejects a missing callback or a missing options object", async () => {
     await expectMistake(
       () => cron.run({ job: "a", occurrence: NIGHT }, undefined as never),
       /needs a function/,
@@ -91,8 +91,8 @@ describe("cron.run", () => {
   });
 });
 
-describe("other functions of cron", () => {
-  it("check their arguments", async () => {
+describe("argument validation in the other cron functions", () => {
+  it("history(), status(), look(), and missed() reject invalid arguments", async () => {
     await expectMistake(() => cron.history("", {}), /^job must be/);
     await expectMistake(() => cron.history("a", { limit: 201 }), /^limit must be/);
     await expectMistake(() => cron.status({ cursor: "x y" }), /^cursor must be/);
@@ -104,7 +104,7 @@ describe("other functions of cron", () => {
     await expectMistake(() => missed({ schedule: "nope" }), /^schedule is invalid/);
   });
 
-  it("createCron and createOnce check their options", () => {
+  it("createCron, createOnce, and the related factories throw on invalid options", () => {
     for (const make of [createCron, createOnce]) {
       expectThrownMistake(() => make({ store: undefined } as never), /needs a store/);
       expectThrownMistake(
@@ -136,11 +136,11 @@ describe("once", () => {
     ["an empty fingerprint", { fingerprint: "" }, /^fingerprint must be/],
     ["a negative wait", { waitMs: -1 }, /^waitMs/],
   ];
-  it.each(cases)("%s", async (what, wrong, text) => {
+  it.each(cases)("rejects invalid options before sending a request: %s", async (what, wrong, text) => {
     await expectMistake(() => once("key", () => 1, wrong as OnceOptions), text, what);
   });
 
-  it("no key, no function", async () => {
+  it("rejects an empty or overlong key and a callback that isn't a function", async () => {
     await expectMistake(() => once("", () => 1), /^key must be/);
     await expectMistake(() => once("x".repeat(401), () => 1), /^key must be/);
     await expectMistake(() => once("key", 1 as never), /needs a function/);
@@ -148,12 +148,12 @@ describe("once", () => {
 });
 
 it.each([
-  ["nothing", null],
+  ["null", null],
   ["an empty list", []],
-  ["another reply", ["granted", 1]],
+  ["another command's reply", ["granted", 1]],
   ["invalid numbers", ["began", "soon", 1, ""]],
-  ["too few", ["succeeded", 1]],
-])("a store that returns %s is reported as unavailable", async (_, reply) => {
+  ["too few fields", ["succeeded", 1]],
+])("job commands reject with unavailable if the store returns %s", async (_, reply) => {
   const commands = storeCommands({ run: async () => reply });
   const task = { job: "a", occurrence: "b" };
   for (const call of [

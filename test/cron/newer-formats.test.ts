@@ -6,17 +6,17 @@ import { allJobs, cronClient } from "./client.ts";
 const HOUR_MS = 3_600_000;
 const NEWER = { code: "refused", message: expect.stringContaining("newer version of Holdfast") };
 
-onEveryEngine("records of a newer version of Holdfast", (f) => {
+onEveryEngine("cron records written by a newer version of Holdfast", (f) => {
   withinOneHour();
   const command = (...args: string[]) => f.gateway.command(args[0] ?? "", ...args.slice(1));
   const at = (hoursAgo: number) => new Date(Math.floor(Date.now() / HOUR_MS) * HOUR_MS - hoursAgo * HOUR_MS);
   const taskKey = (job: string, time: Date) => `holdfast:{cron:${job}}:at:${time.toISOString()}`;
 
   const formats = [
-    ["a later format", (key: string) => command("HSET", key, "format", "2")],
-    ["a state that is not known", (key: string) => command("HSET", key, "state", "paused")],
+    ["a newer format", (key: string) => command("HSET", key, "format", "2")],
+    ["an unknown state", (key: string) => command("HSET", key, "state", "paused")],
     [
-      "another type",
+      "a different Redis type",
       async (key: string) => {
         await command("DEL", key);
         await command("SET", key, "2 succeeded", "PX", "60000");
@@ -25,7 +25,7 @@ onEveryEngine("records of a newer version of Holdfast", (f) => {
   ] as const;
 
   it.each(formats)(
-    "an occurrence in %s is neither run nor changed, and does not affect others",
+    "an occurrence whose record has %s isn't run or changed, and other occurrences still run",
     async (_, change) => {
       const job = f.name();
       const { cron } = cronClient(f);
@@ -48,7 +48,7 @@ onEveryEngine("records of a newer version of Holdfast", (f) => {
     },
   );
 
-  it("a key of `once` in a later format never runs", async () => {
+  it("once() rejects without running if the key's record has a newer format", async () => {
     const key = f.name();
     const { once } = cronClient(f);
     await once(key, () => 1);
@@ -58,7 +58,7 @@ onEveryEngine("records of a newer version of Holdfast", (f) => {
     expect(fn).not.toHaveBeenCalled();
   });
 
-  it("a job in a later format runs nothing, keeps its history, and is listed with its name", async () => {
+  it("a job whose record has a newer format isn't run or changed, but status() still lists its name", async () => {
     const prefix = `${f.name()}-`;
     const { cron } = cronClient(f);
     const [newer, plain] = [`${prefix}newer`, `${prefix}plain`];
@@ -82,7 +82,7 @@ onEveryEngine("records of a newer version of Holdfast", (f) => {
     ]);
   });
 
-  it("unknown fields are kept, and an unreadable run does not hide others", async () => {
+  it("a run preserves unknown fields, and history() skips entries that it can't parse", async () => {
     const job = f.name();
     const { cron } = cronClient(f);
     const fail = () => cron.run({ job, occurrence: at(0) }, () => Promise.reject(new Error("down")));

@@ -18,7 +18,7 @@ const CALLS: Record<string, Call> = {
     createOnce({ store, locks: createLocks({ store }) })(key, fn, { shareFailure: true }),
 };
 
-onEveryEngine("a job or once", (f) => {
+onEveryEngine("cron.run and once() during a short outage", (f) => {
   /** Creates a store that loses responses for OUTAGE_MS, starting with request number `first`. */
   function failingFrom(first: number): Store {
     let requests = 0;
@@ -35,7 +35,7 @@ onEveryEngine("a job or once", (f) => {
   }
 
   describe.each(Object.entries(CALLS))("%s", (_, call) => {
-    it("outlasts an outage, at whichever request it begins", async () => {
+    it("runs exactly once if the outage begins at any of the first five requests", async () => {
       // Load the scripts so each step takes one request.
       await call(failingFrom(0), f.name(), () => "done");
       const fn = vi.fn(() => "done");
@@ -45,7 +45,7 @@ onEveryEngine("a job or once", (f) => {
     });
   });
 
-  it("outlasts an outage that begins while a job asks who has its lock", async () => {
+  it("a queued job still runs if the outage begins while it's inspecting the lock's holder", async () => {
     const { locks } = f.client();
     const job = f.name();
     let endsAt: number | undefined;

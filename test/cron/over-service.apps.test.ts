@@ -33,8 +33,8 @@ async function keyFor(prefix: string): Promise<string> {
   return (await response.json()).key;
 }
 
-describe("jobs over the lock service", () => {
-  it("an occurrence runs once, on whichever machine it is delivered", async () => {
+describe("cron jobs and once() through the lock service", () => {
+  it("an occurrence delivered to two clients runs once, and both see the same history as the database", async () => {
     const job = service.name();
     const [ours, theirs] = [cronOf(), cronOf()];
     const options = { job, occurrence: AT, schedule: "0 2 * * *" };
@@ -53,7 +53,7 @@ describe("jobs over the lock service", () => {
     expect(jobs).toMatchObject([{ job, schedule: "0 2 * * *", latest: { why: "succeeded" } }]);
   });
 
-  it("force runs an occurrence again, with a key that may administer", async () => {
+  it("force reruns an occurrence, but only with an admin API key", async () => {
     const options = {
       job: service.name(),
       occurrence: AT,
@@ -67,7 +67,7 @@ describe("jobs over the lock service", () => {
     await expect(cron.run(options, () => 3)).rejects.toMatchObject({ code: "unauthorized" });
   });
 
-  it("a job is removed only with a key that may administer", async () => {
+  it("cron.remove() requires an admin API key", async () => {
     const job = service.name();
     const { cron } = cronOf();
     await cron.run({ job, occurrence: AT }, () => 1);
@@ -78,7 +78,7 @@ describe("jobs over the lock service", () => {
     expect(await cron.history(job)).toEqual([]);
   });
 
-  it("a job with missedAfterMs runs over an earlier service, which refuses that field", async () => {
+  it("a job with missedAfterMs still runs on an older service that rejects that field", async () => {
     const earlier: typeof fetch = (url, init) =>
       fetch(url, {
         ...init,
@@ -90,7 +90,7 @@ describe("jobs over the lock service", () => {
     expect(await cron.run(options, () => 1)).toMatchObject({ outcome: "ran" });
   });
 
-  it("once runs once per key, and later calls return its result", async () => {
+  it("once() runs once per key, and later calls return the stored result", async () => {
     const key = service.name();
     const { once } = cronOf();
     expect(await once(key, () => [1, "two"])).toMatchObject({ outcome: "ran" });
@@ -100,7 +100,7 @@ describe("jobs over the lock service", () => {
     });
   });
 
-  it("once keeps the types of a result, and can forget it", async () => {
+  it("once() preserves BigInt and Date results, and runs again after forget()", async () => {
     const key = service.name();
     const { once } = cronOf();
     const row = { id: 7n, at: new Date(0) };
@@ -110,7 +110,7 @@ describe("jobs over the lock service", () => {
     expect(await once(key, () => "new")).toMatchObject({ outcome: "ran" });
   });
 
-  it("calls that wait for once are notified, and may share its failure", async () => {
+  it("a waiting once() call with shareFailure subscribes and rejects with the running call's error", async () => {
     const key = service.name();
     const channel = `holdfast:${onceChannel(`once:${key}`)}`;
     const began = gate();
@@ -127,7 +127,7 @@ describe("jobs over the lock service", () => {
     );
   });
 
-  it("a call that waits for once shares a failure that comes just after it has read the record", async () => {
+  it("a waiting once() call with shareFailure gets an error that occurs just after it reads the record", async () => {
     const key = service.name();
     const [began, mayFail] = [gate(), gate()];
     const failing = cronOf()
@@ -154,7 +154,7 @@ describe("jobs over the lock service", () => {
     expect(await service.beside.inspect(`once:${key}`)).toMatchObject({ holders: [] });
   });
 
-  it("once shares a result that is not kept, is looked at, and forgets the result that is meant", async () => {
+  it("once() shares a result with keepForMs: 0, and supports peek() and forget() with onlyIf", async () => {
     const key = service.name();
     const { once } = cronOf();
     const fn = vi.fn(slowly(() => new Date(5)));
@@ -174,7 +174,7 @@ describe("jobs over the lock service", () => {
     ]);
   });
 
-  it("once records a failure whose response is too long for a request", async () => {
+  it("once() records a 502 Response as a failure even if its body exceeds the request size limit", async () => {
     const key = service.name();
     const { once } = cronOf();
     const outcome = await once(key, () => new Response("x".repeat(20_000), { status: 502 }));
@@ -185,7 +185,7 @@ describe("jobs over the lock service", () => {
     });
   });
 
-  it("a result that is too long for a request is not stored, but the success is", async () => {
+  it("a job's success is recorded without its result if the result exceeds the request size limit", async () => {
     const job = service.name();
     const { cron } = cronOf();
     const outcome = await cron.run({ job, occurrence: AT, maxResultLength: 100_000 }, () =>
@@ -195,7 +195,7 @@ describe("jobs over the lock service", () => {
     expect(await cron.look(job, AT)).toMatchObject({ state: "succeeded", remembered: false, result: null });
   });
 
-  it("an API key's prefixes apply to the names of the jobs' locks", async () => {
+  it("an API key can access only the jobs whose lock names match its prefixes", async () => {
     const job = service.name();
     const { cron, once } = cronOf(await keyFor(`cron:${job}`));
     expect(await cron.run({ job, occurrence: AT }, () => 1)).toMatchObject({ outcome: "ran" });
@@ -207,7 +207,7 @@ describe("jobs over the lock service", () => {
   });
 });
 
-describe("a run over a client of the service", () => {
+describe("a once() run when its service client shuts down", () => {
   /** Resolves once `work` starts. */
   async function begin(work: (signal: AbortSignal) => Promise<string>) {
     const [{ client }, key, begun] = [service.client(), service.name(), gate()];
@@ -221,7 +221,7 @@ describe("a run over a client of the service", () => {
     return { client, ended: running.catch((error: unknown) => error), runAgain };
   }
 
-  it("finishes without an abort and is recorded if the client is closed, while other leases end at once", async () => {
+  it("can finish and be recorded after close(), while the client's other leases end immediately", async () => {
     const finish = gate();
     const { client, ended, runAgain } = await begin(async (signal) => {
       await finish.opened;
@@ -237,7 +237,7 @@ describe("a run over a client of the service", () => {
     expect(await runAgain()).toMatchObject({ outcome: "remembered", result: "whole" });
   });
 
-  it("is aborted four seconds after close(), and what it then returns is not recorded", async () => {
+  it("is aborted four seconds after close(), and its result isn't recorded", async () => {
     const { client, ended, runAgain } = await begin(
       (signal) => new Promise((resolve) => signal.addEventListener("abort", () => resolve("half"))),
     );
@@ -258,7 +258,7 @@ describe("a run over a client of the service", () => {
   });
 });
 
-it("close() of a client ends the function of a request at once, as at a sign-out", async () => {
+it("a service client's close() immediately ends the lease of a running request() callback", async () => {
   const [{ client }, begun, finish] = [service.client(), gate(), gate()];
   const name = service.name();
   const running = client.request(name, (lease) => {

@@ -7,12 +7,12 @@ import { DAY_MS } from "../../packages/sdk/runs/validate.ts";
 import { movableClock, onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { cronClient, FINISH, fails, startRun } from "./client.ts";
 
-onEveryEngine("running an occurrence again", (f) => {
+onEveryEngine("rerunning a cron occurrence", (f) => {
   const newTask = () => ({ job: f.name(), occurrence: "a" });
   const reopen = (task: { job: string; occurrence: string }, force = false) =>
     reopenTask(restStore({ url: f.gateway.url, token: TOKEN }), "holdfast", task, { force });
 
-  it("force runs one that has succeeded, and later deliveries get the new result", async () => {
+  it("force reruns an occurrence that succeeded, and later deliveries get the new result", async () => {
     const task = newTask();
     const { cron } = cronClient(f);
     await cron.run(task, () => "bad data");
@@ -20,14 +20,14 @@ onEveryEngine("running an occurrence again", (f) => {
     expect(await cron.run(task, () => "third")).toMatchObject({ why: "succeeded", result: "good" });
   });
 
-  it("force runs one whose attempts are used up", async () => {
+  it("force reruns an occurrence that has used all its attempts", async () => {
     const options = { ...newTask(), attempts: 1, throwOnFailure: false };
     const { cron } = cronClient(f);
     await cron.run(options, fails("down"));
     expect(await cron.run({ ...options, force: true }, () => 1)).toMatchObject({ outcome: "ran" });
   });
 
-  it("a start by hand that does not know the schedule leaves the occurrence remembered for as long", async () => {
+  it("a forced run without a schedule doesn't shorten the TTL of the occurrence's record", async () => {
     const task = { job: f.name(), occurrence: new Date("2026-11-01T00:00:00Z") };
     const { cron } = cronClient(f);
     await cron.run({ ...task, schedule: "0 0 1 * *" }, () => "bad data");
@@ -36,7 +36,7 @@ onEveryEngine("running an occurrence again", (f) => {
     expect(await f.gateway.command("PTTL", key)).toBeGreaterThan(150 * DAY_MS);
   });
 
-  it("force does not run one beside itself", async () => {
+  it("force skips an occurrence that is still running", async () => {
     const task = newTask();
     const run = await startRun(cronClient(f).cron, task);
     const forced = await cronClient(f).cron.run({ ...task, force: true }, () => 1);
@@ -45,7 +45,7 @@ onEveryEngine("running an occurrence again", (f) => {
     expect(await run.outcome).toMatchObject({ outcome: "ran", recorded: true });
   });
 
-  it("a success that the network repeats does not undo the reopening", async () => {
+  it("a reopened occurrence still runs if a duplicate of its earlier finish request arrives", async () => {
     const task = newTask();
     const { cron, network } = cronClient(f);
     let finish: readonly (readonly string[])[] = [];
@@ -64,7 +64,7 @@ onEveryEngine("running an occurrence again", (f) => {
     expect(await cron.run(task, () => "good")).toMatchObject({ outcome: "ran" });
   });
 
-  it("force for one of two schedules leaves the other's success of the same time", async () => {
+  it("forcing one schedule's run keeps the result of another schedule's run at the same time", async () => {
     const occurrence = new Date(Date.now() - (Date.now() % 3_600_000));
     const task = { job: f.name(), occurrence };
     const [first, second] = [
@@ -79,7 +79,7 @@ onEveryEngine("running an occurrence again", (f) => {
     expect(await cron.run(second, () => 5)).toMatchObject({ why: "succeeded", result: 2 });
   });
 
-  it("a killed run can be reopened once its lock has ended, long before its deadline", async () => {
+  it("a crashed run can be reopened once its lease expires, long before lockAtMostForMs", async () => {
     const task = newTask();
     const options = { ...task, attempts: 1, ttlMs: 2000, lockAtMostForMs: 72_000_000 };
     const killed = cronClient(f, { clock: movableClock() });

@@ -15,7 +15,7 @@ it.each<[string, (work: Work) => Promise<unknown>]>([
   ["cron.run", (work) => createCron({ store: memoryStore() }).run({ job: "job", occurrence: "1" }, work)],
   ["vercelCron", deliverOnVercel],
   ["once", (work) => createOnce({ store: memoryStore() })("key", work)],
-])("the run of %s may be logged as JSON, which leaves out the lease's owner token", async (_, start) => {
+])("the run object that %s passes to its callback serializes to JSON without the owner token", async (_, start) => {
   let [line, owner] = ["", ""];
   await start((run) => {
     line = JSON.stringify({ ...run, message: "began" });

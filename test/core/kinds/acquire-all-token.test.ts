@@ -3,7 +3,7 @@ import { onEveryEngine } from "../../support/fixture.ts";
 import { recordKey, serverMicros } from "../../support/server-state.ts";
 import { enqueue } from "../waiting/queue.ts";
 
-onEveryEngine("P2 the fencing token of several names", (f) => {
+onEveryEngine("P2 the fencing token of an acquireAll lease", (f) => {
   /** Returns two lock names. The second's last fencing token came from a clock running an hour fast. */
   async function namesWithDifferentClocks(): Promise<[string, string]> {
     const name = f.name();
@@ -13,14 +13,14 @@ onEveryEngine("P2 the fencing token of several names", (f) => {
     return [`${name}:a`, `${name}:b`];
   }
 
-  it("is smaller than the next token of each, if they were free", async () => {
+  it("is lower than the next token of a lock whose clock is behind, if all locks were free", async () => {
     const [a, b] = await namesWithDifferentClocks();
     const both = await f.client().locks.acquireAll([a, b]);
     expect(await both.release()).toBe("released");
     expect((await f.client().locks.acquire(a)).fence).toBeGreaterThan(both.fence);
   });
 
-  it("is smaller than the next token of each, if they were taken one by one", async () => {
+  it("is lower than the next token of a lock whose clock is behind, if acquireAll had to wait", async () => {
     const [a, b] = await namesWithDifferentClocks();
     const holder = await f.client().locks.acquire(a);
     const [waiting] = await enqueue(f, a, [() => f.client().locks.acquireAll([a, b])]);

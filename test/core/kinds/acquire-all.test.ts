@@ -16,10 +16,10 @@ import {
 const heldOf = async (fixture: Fixture, all: readonly string[]) =>
   (await Promise.all(all.map((name) => readState(fixture, name)))).filter(({ held }) => held).length;
 
-onEveryWay("several names at once", (fixture, client) => {
+onEveryWay("acquireAll", (fixture, client) => {
   const names = (count: number) => Array.from({ length: count }, () => fixture.name());
 
-  it("free names are acquired in one request, as one lease", async () => {
+  it("acquires free locks in one request, as a single lease", async () => {
     const all = names(5);
     const { locks, network } = client();
     const warm = await locks.acquireAll(names(2));
@@ -41,7 +41,7 @@ onEveryWay("several names at once", (fixture, client) => {
     expect(await heldOf(fixture, all)).toBe(0);
   });
 
-  it("a name with waiters counts as busy, so no waiter is passed", async () => {
+  it("doesn't take a just-released lock ahead of a queued waiter", async () => {
     const [a, b] = names(2) as [string, string];
     const holder = await client().locks.acquire(a);
     const [waiting] = await enqueue(fixture, a, [() => client().locks.acquire(a, { claimMs: 3000 })]);
@@ -50,7 +50,7 @@ onEveryWay("several names at once", (fixture, client) => {
     await (await waiting).release();
   });
 
-  it("names that are already held are renewed beyond the TTL while the call waits for the rest", async () => {
+  it("renews the locks it already holds while it waits for the rest", async () => {
     const [a, b] = names(2).sort() as [string, string];
     const holder = await client().locks.acquire(b);
     const waiting = client().locks.acquireAll([a, b], { ttlMs: 600, waitMs: 5000 });
@@ -65,10 +65,10 @@ onEveryWay("several names at once", (fixture, client) => {
   });
 });
 
-onEveryEngine("several names at once, with faults", (fixture) => {
+onEveryEngine("acquireAll under faults and contention", (fixture) => {
   const names = (count: number) => Array.from({ length: count }, () => fixture.name());
 
-  it("P4 if no reply arrives, the names that may have been taken are released", async () => {
+  it("P4 releases any locks it may have acquired if no reply arrives", async () => {
     const all = names(3);
     const { locks, network } = await fixture.warmClient();
     await (await locks.acquireAll(names(2))).release(); // Load the script.
@@ -77,7 +77,7 @@ onEveryEngine("several names at once, with faults", (fixture) => {
     await eventually(() => heldOf(fixture, all), 0);
   });
 
-  it("P4 if the server stops answering, the call ends when its wait and its retries do", async () => {
+  it("P4 rejects with unavailable soon after waitMs if the server stops responding", async () => {
     const all = names(2);
     const { locks, network } = await fixture.warmClient({ timeoutMs: 100 });
     network.fail({
@@ -92,10 +92,10 @@ onEveryEngine("several names at once, with faults", (fixture) => {
   });
 
   it.each([
-    ["timeout if only its last request gets no answer", 3, 2700, "timeout"],
-    ["unavailable if the request for the remaining names keeps failing", 3, 0, "unavailable"],
-    ["unavailable if the request for the last name keeps failing", 2, 0, "unavailable"],
-  ])("after a wait, the call reports %s", async (_, count, releaseAfterMs, code) => {
+    ["timeout if only its last request gets no response", 3, 2700, "timeout"],
+    ["unavailable if the request for the remaining locks keeps failing", 3, 0, "unavailable"],
+    ["unavailable if the request for the last lock keeps failing", 2, 0, "unavailable"],
+  ])("after waiting for the first lock, rejects with %s", async (_, count, releaseAfterMs, code) => {
     const all = names(count).sort();
     const [a, b] = all as [string, string];
     const holder = await fixture.client().locks.acquire(a);
@@ -113,7 +113,7 @@ onEveryEngine("several names at once, with faults", (fixture) => {
     network.clear();
   });
 
-  it("the call begins anew if it loses a name while it waits for another", async () => {
+  it("starts over if it loses one lock while waiting for another", async () => {
     const [a, b] = names(2).sort() as [string, string];
     const holder = await fixture.client().locks.acquire(b);
     const waiting = fixture.client().locks.acquireAll([a, b]);
@@ -123,7 +123,7 @@ onEveryEngine("several names at once, with faults", (fixture) => {
     expect(await (await waiting).release()).toBe("released");
   });
 
-  it("a repetition by another process with the same attemptId gets the same lease, also after a wait", async () => {
+  it("returns the same lease to another client with the same attemptId, even if the first call waited", async () => {
     const all = names(2);
     const attemptId = "attempt-for-all";
     const holder = await fixture.client().locks.acquire(all[1] as string);
@@ -136,7 +136,7 @@ onEveryEngine("several names at once, with faults", (fixture) => {
     await lease.release();
   });
 
-  it("a repetition owns all names, also if the first process died when it had one of them", async () => {
+  it("acquires all locks on a retry with the same attemptId if the first client got only one", async () => {
     const all = names(2);
     const attemptId = "attempt-that-died";
     await fixture.client().locks.acquire(all[0] as string, { attemptId });
@@ -145,7 +145,7 @@ onEveryEngine("several names at once, with faults", (fixture) => {
     expect(await heldOf(fixture, all)).toBe(0);
   });
 
-  it("losing one name loses the whole lease, and its release frees the other names", async () => {
+  it("loses the whole lease if one lock is lost, and frees the other locks on release", async () => {
     const all = names(3);
     const { locks } = fixture.client();
     const lease = await locks.acquireAll(all);
@@ -160,7 +160,7 @@ onEveryEngine("several names at once, with faults", (fixture) => {
   const namesAsked = (network: Parameters<typeof scriptRequests>[0]) =>
     scriptRequests(network).map((request) => keysOf(request).filter((key) => key.endsWith("}")).length);
 
-  it("waits in one queue for names that are held together, then takes the rest in one request", async () => {
+  it("waits in one queue for locks that are held together, then acquires the rest in one request", async () => {
     const all = names(30).sort();
     const holder = await fixture.client().locks.acquireAll(all);
     const { locks, network } = await fixture.warmClient();

@@ -51,7 +51,7 @@ onEveryEngine("inspect", (fixture) => {
     caller.abort();
   });
 
-  it("returns the first hundred waiters, and the number of all", async () => {
+  it("lists at most 100 holders and 100 waiters, but reports the full counts", async () => {
     const name = fixture.name();
     const { locks } = fixture.client();
     const permits = { permits: 120 };
@@ -81,8 +81,8 @@ const metadata = fc
   .oneof(fc.jsonValue(), awkward, fc.dictionary(awkward, awkward))
   .filter((value) => JSON.stringify(value).length <= 1024);
 
-onEveryEngine("metadata", (f) => {
-  it("is returned by inspect() as JSON would return it, whatever it contains", async () => {
+onEveryEngine("lease metadata", (f) => {
+  it("inspect() returns arbitrary metadata exactly as a JSON round trip would", async () => {
     const name = f.name();
     const { locks } = f.client();
     await fc.assert(

@@ -35,7 +35,7 @@ const pairs = Object.keys(kinds).flatMap((used) =>
     .map((other) => [used, other] as const),
 );
 
-onEveryEngine("P11 one name, one kind", (fixture) => {
+onEveryEngine("P11 a name can be used by only one kind of lock", (fixture) => {
   it.each(pairs)("P11 a %s cannot be used as a %s, and the attempt changes nothing", async (used, other) => {
     const name = fixture.name();
     const { locks } = fixture.client();
@@ -62,7 +62,7 @@ onEveryEngine("P11 one name, one kind", (fixture) => {
     expect((await locks.list({ prefix: name })).locks).toEqual([]);
   });
 
-  it("P11 acquireAll accepts only mutexes, and takes none if one name is something else", async () => {
+  it("P11 acquireAll rejects and acquires nothing if one of the names is in use as a semaphore", async () => {
     const names = [fixture.name(), fixture.name()];
     const { locks } = fixture.client();
     await locks.semaphore(names[1] as string, { permits: 1 }).acquire();
@@ -71,7 +71,7 @@ onEveryEngine("P11 one name, one kind", (fixture) => {
   });
 
   it.each(["mutex", "readwrite", "semaphore", "latch"])(
-    "P11 inspecting, listing or force-releasing an unused name does not keep it from being a %s",
+    "P11 an unused name can still become a %s after inspect(), list(), and forceRelease()",
     async (kind) => {
       const name = fixture.name();
       const { locks } = fixture.client();

@@ -10,7 +10,7 @@ onEveryEngine("list", (fixture) => {
     return { namespace, locks: fixture.client({ namespace }).locks };
   };
 
-  it("returns every kind with its number of waiters, and names that were used until now", async () => {
+  it("returns mutexes, read/write locks, semaphores, and recently released locks", async () => {
     const { locks } = inNewNamespace();
     await locks.acquire("mutex");
     await locks.readWrite("readwrite").read.acquire();
@@ -40,8 +40,8 @@ onEveryEngine("list", (fixture) => {
   });
 });
 
-onEveryEngine("a list of locks", (fixture) => {
-  it("sends one request for a hundred locks, and returns each as inspect does", async () => {
+onEveryEngine("listing hundreds of locks", (fixture) => {
+  it("sends about one request per 100 locks and reports each lock's holders and waiter count", async () => {
     const { locks, network } = await fixture.warmClient();
     const prefix = fixture.name();
     const names = Array.from({ length: 230 }, (_, i) => `${prefix}:${i}`);

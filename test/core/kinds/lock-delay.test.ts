@@ -6,11 +6,11 @@ import { enqueue, eventually, grantedAt, onEveryWay, readState } from "../waitin
 const TTL_MS = 600;
 const DELAY_MS = 700;
 
-onEveryWay("lock-delay", (fixture, client) => {
+onEveryWay("lockDelayMs", (fixture, client) => {
   const options = { ttlMs: TTL_MS, lockDelayMs: DELAY_MS };
   const untilExpired = (lease: Lease) => eventually(() => lease.signal.aborted, true);
 
-  it("after an expiry, the name stays locked for the delay, for waiters and new callers", async () => {
+  it("blocks both waiters and new callers for the delay after a lease expires", async () => {
     const name = fixture.name();
     const dead = await client().locks.acquire(name, options);
     const [waiting] = await enqueue(fixture, name, [() => client().locks.acquire(name)]);
@@ -21,7 +21,7 @@ onEveryWay("lock-delay", (fixture, client) => {
     expect(gap).toBeLessThan(DELAY_MS + 600 + STALL_MS);
   });
 
-  it("after a release, also a forced one, the name is free at once", async () => {
+  it("doesn't apply after release() or forceRelease()", async () => {
     const name = fixture.name();
     const { locks } = client();
     await (await locks.acquire(name, options)).release();
@@ -30,7 +30,7 @@ onEveryWay("lock-delay", (fixture, client) => {
     expect(await locks.tryAcquire(name)).not.toBeNull();
   });
 
-  it("an expired reader keeps out writers and new readers, and does not affect live readers", async () => {
+  it("blocks new readers and upgrades after a read lease expires, but lets live readers extend", async () => {
     const name = fixture.name();
     const lock = client().locks.readWrite(name);
     const live = await lock.read.acquire();
@@ -44,7 +44,7 @@ onEveryWay("lock-delay", (fixture, client) => {
     expect(grantedAt(next) - grantedAt(dead)).toBeGreaterThanOrEqual(TTL_MS + DELAY_MS - 1);
   });
 
-  it("acquireAll treats a name with a lock delay as busy", async () => {
+  it("makes acquireAll treat the lock as busy until the delay ends", async () => {
     const names = [fixture.name(), fixture.name()];
     const dead = await client().locks.acquire(names[1] as string, options);
     await untilExpired(dead);

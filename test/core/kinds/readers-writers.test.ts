@@ -4,7 +4,7 @@ import { onEveryEngine } from "../../support/fixture.ts";
 import { STALL_MS } from "../../support/stall-tolerance.ts";
 import { enqueue, grantedAt, onEveryWay, readState } from "../waiting/queue.ts";
 
-onEveryEngine("downgrade and upgrade", (fixture) => {
+onEveryEngine("read/write lock downgrades and upgrades", (fixture) => {
   const lockOf = (name: string) => fixture.client().locks.readWrite(name);
   /** Sleeps using the server's clock. */
   async function pass(seconds: number): Promise<void> {
@@ -13,7 +13,7 @@ onEveryEngine("downgrade and upgrade", (fixture) => {
     await vi.waitFor(async () => expect(await now()).toBeGreaterThanOrEqual(till), { timeout: 10_000 });
   }
 
-  it("a refused upgrade releases what had expired by then (simulation, rw, seed 18)", async () => {
+  it("a refused upgrade doesn't leave an expired reader holding the lock (simulation, rw, seed 18)", async () => {
     const name = fixture.name();
     const lock = lockOf(name);
     const [lease, other] = [await lock.read.acquire(), await lockOf(name).read.acquire()];
@@ -25,7 +25,7 @@ onEveryEngine("downgrade and upgrade", (fixture) => {
     expect(await lockOf(name).write.tryAcquire()).not.toBeNull();
   });
 
-  it("among a thousand readers, one lease can be ended, and the name is free once the others have expired", async () => {
+  it("a writer gets the lock after one reader is force-released and 1,000 others expire", async () => {
     const name = fixture.name();
     const { locks } = fixture.client();
     const { read, write } = locks.readWrite(name);
@@ -36,7 +36,7 @@ onEveryEngine("downgrade and upgrade", (fixture) => {
     expect(await write.tryAcquire()).not.toBeNull();
   });
 
-  it("a lease that has ended cannot be converted, and the name does not change", async () => {
+  it("downgrade() rejects a lost or released lease and leaves the lock free", async () => {
     const name = fixture.name();
     const lock = lockOf(name);
     for (const end of [
@@ -54,7 +54,7 @@ onEveryEngine("downgrade and upgrade", (fixture) => {
     await expect(lock.downgrade(released)).rejects.toMatchObject({ code: "invalid-argument" });
   });
 
-  it("P1 after a downgrade without an answer, the lease no longer counts as exclusive", async () => {
+  it("P1 a lease is treated as shared after a downgrade whose reply was lost", async () => {
     const name = fixture.name();
     const client = await fixture.warmClient();
     const lock = client.locks.readWrite(name);
@@ -66,7 +66,7 @@ onEveryEngine("downgrade and upgrade", (fixture) => {
     expect(lease.mode).toBe("shared");
   });
 
-  it("leases of other locks are refused without a request", async () => {
+  it("upgrade() and downgrade() reject another lock's lease without sending a request", async () => {
     const name = fixture.name();
     const client = await fixture.warmClient();
     const mutex = await client.locks.acquire(fixture.name());
@@ -85,7 +85,7 @@ onEveryWay("read/write locks", (fixture, client) => {
   const read = (name: string, options = {}) => client().locks.readWrite(name).read.acquire(options);
   const write = (name: string, options = {}) => client().locks.readWrite(name).write.acquire(options);
 
-  it("a writer's release grants all readers behind it at once", async () => {
+  it("releasing a write lease admits all readers at the front of the queue together", async () => {
     const name = fixture.name();
     const writer = await write(name);
     const waits = Array.from({ length: 5 }, () => () => read(name, { claimMs: 5000 }));

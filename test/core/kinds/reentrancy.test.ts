@@ -4,7 +4,7 @@ import { onEveryEngine } from "../../support/fixture.ts";
 import { STALL_MS } from "../../support/stall-tolerance.ts";
 import { eventually, readState } from "../waiting/queue.ts";
 
-onEveryEngine("re-entry", (fixture) => {
+onEveryEngine("reentrant locking with the within option", (fixture) => {
   const scene = async (options = {}) => {
     const client = await fixture.warmClient();
     const name = fixture.name();
@@ -13,7 +13,7 @@ onEveryEngine("re-entry", (fixture) => {
     return { ...client, name, outer, sent: () => client.network.requests.length - before };
   };
 
-  it("nests without a request, with the same owner, fencing token and expiry", async () => {
+  it("returns a nested lease with the same owner, fencing token, and expiry, without a request", async () => {
     const { locks, name, outer, sent } = await scene();
     const inner = await locks.acquire(name, { within: outer });
     const innermost = await locks.tryAcquire(name, { within: inner });
@@ -27,13 +27,13 @@ onEveryEngine("re-entry", (fixture) => {
       ]);
   });
 
-  it("does not run the function of a call whose signal has aborted", async () => {
+  it("rejects a nested request() with the abort reason if its signal is already aborted", async () => {
     const { locks, name, outer } = await scene();
     const nested = locks.request(name, { within: outer, signal: AbortSignal.abort("enough") }, () => "ran");
     await expect(nested).rejects.toBe("enough");
   });
 
-  it("releases the name with the outermost lease, and not before", async () => {
+  it("frees the lock only when the outermost lease is released", async () => {
     const { locks, name, outer, sent } = await scene();
     const inner = await locks.acquire(name, { within: outer });
     const innermost = await locks.acquire(name, { within: inner });
@@ -46,7 +46,7 @@ onEveryEngine("re-entry", (fixture) => {
     expect((await readState(fixture, name)).held).toBe(false);
   });
 
-  it("extends the outer lease, and rejects after its own release", async () => {
+  it("a nested lease's extend() extends the outer lease, and rejects once the nested lease is released", async () => {
     const { locks, name, outer } = await scene({ ttlMs: 5000 });
     const inner = await locks.acquire(name, { within: outer });
     expect(await inner.extend(20_000)).toBeGreaterThan(15_000);
@@ -55,7 +55,7 @@ onEveryEngine("re-entry", (fixture) => {
     await expect(inner.extend()).rejects.toMatchObject({ code: "invalid-argument" });
   });
 
-  it("refuses a lost lease without a request", async () => {
+  it("rejects without a request if the outer lease was released or has expired", async () => {
     const { locks, name, outer, sent } = await scene();
     await outer.release();
     const released = sent();
@@ -69,7 +69,7 @@ onEveryEngine("re-entry", (fixture) => {
     expect(sent()).toBe(expired);
   });
 
-  it("refuses another name, a foreign object, and an exclusive lease in a shared one, without a request", async () => {
+  it("rejects another lock's lease, a non-lease, or a write inside a read lease, without a request", async () => {
     const { locks, name, outer, sent } = await scene();
     const bad = { code: "invalid-argument" };
     await expect(locks.acquire(`${name}-other`, { within: outer })).rejects.toMatchObject(bad);
@@ -85,7 +85,7 @@ onEveryEngine("re-entry", (fixture) => {
     expect(sent()).toBe(before);
   });
 
-  it("refuses a greater weight than that of the outer lease", async () => {
+  it("rejects a weight greater than the outer lease's weight", async () => {
     const { locks, name } = await scene();
     const semaphore = locks.semaphore(`${name}-s`, { permits: 3 });
     const outer = await semaphore.acquire({ weight: 2 });
@@ -97,14 +97,14 @@ onEveryEngine("re-entry", (fixture) => {
     });
   });
 
-  it("works with request, which does not release the outer lease", async () => {
+  it("a nested request() runs its callback without releasing the outer lease", async () => {
     const { locks, name, outer, sent } = await scene();
     expect(await locks.request(name, { within: outer }, (lease) => lease.fence)).toBe(outer.fence);
     expect(sent()).toBe(0);
     expect((await readState(fixture, name)).held).toBe(true);
   });
 
-  it('returns "lost" from its release if the outer lease was taken', async () => {
+  it("releasing a nested lease returns 'lost' if the outer lease was force-released", async () => {
     const { locks, name, outer } = await scene();
     const inner = await locks.acquire(name, { within: outer });
     await fixture.client().locks.forceRelease(name);

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { enqueue, killableNetwork, lastRequest, onEveryWay, readState } from "../waiting/queue.ts";
 
-onEveryWay("the number of permits", (fixture, client) => {
+onEveryWay("resizing a semaphore", (fixture, client) => {
   const semaphore = (name: string, permits: number) => client().locks.semaphore(name, { permits });
   const mismatch = { code: "kind-mismatch" };
 
-  it("resize to more grants the waiters that fit, whatever number they passed", async () => {
+  it("adding permits admits the waiters that now fit, even though they passed the old permit count", async () => {
     const name = fixture.name();
     const holder = await semaphore(name, 1).acquire();
     const wait = () => semaphore(name, 1).acquire({ claimMs: 1000, waitMs: 5000 });
@@ -18,7 +18,7 @@ onEveryWay("the number of permits", (fixture, client) => {
     expect(await readState(fixture, name)).toMatchObject({ used: 0, waiting: 0 });
   });
 
-  it("after a resize, the first waiter also gets the permit of a holder that died", async () => {
+  it("after a resize, the first waiter gets the permit of a holder whose lease expires", async () => {
     const name = fixture.name();
     await semaphore(name, 2).acquire();
     await semaphore(name, 2).acquire({ ttlMs: 1500 });
@@ -27,7 +27,7 @@ onEveryWay("the number of permits", (fixture, client) => {
     expect(await (await waiting).release()).toBe("released");
   });
 
-  it("a waiter that needs more than the new number does not block those behind it", async () => {
+  it("a waiter whose weight exceeds the new capacity doesn't block the waiters behind it", async () => {
     const name = fixture.name();
     const holder = await semaphore(name, 3).acquire({ weight: 3 });
     const { fetch, die } = killableNetwork();
@@ -48,7 +48,7 @@ onEveryWay("the number of permits", (fixture, client) => {
     await expect(live).rejects.toMatchObject(mismatch);
   });
 
-  it("a steal of more than the new number takes nothing from the holders", async () => {
+  it("a steal whose weight exceeds the new capacity rejects and leaves the holder's lease intact", async () => {
     const name = fixture.name();
     const holder = await semaphore(name, 3).acquire({ weight: 2 });
     const [waiting] = await enqueue(fixture, name, [() => semaphore(name, 3).acquire({ weight: 2 })]);
@@ -59,7 +59,7 @@ onEveryWay("the number of permits", (fixture, client) => {
     await waiting;
   });
 
-  it("P3 a delayed repetition of a resize does not undo the next one", async () => {
+  it("P3 a delayed duplicate of a resize request doesn't undo a later resize", async () => {
     const name = fixture.name();
     const { locks, network } = client();
     const lock = locks.semaphore(name, { permits: 2 });
@@ -71,7 +71,7 @@ onEveryWay("the number of permits", (fixture, client) => {
     expect((await readState(fixture, name)).capacity).toBe(3);
   });
 
-  it("after a resize, this object uses the new number, also to check weights", async () => {
+  it("the semaphore object validates weights against the new capacity after resize()", async () => {
     const name = fixture.name();
     const lock = semaphore(name, 2);
     await lock.resize(4);

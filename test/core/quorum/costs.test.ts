@@ -14,11 +14,11 @@ function documented(row: string): string[] {
 }
 
 for (const count of [3, 5])
-  onNodes("the costs in docs/guides/quorum.md", count, (f) => {
+  onNodes("the cost table in docs/guides/quorum.md", count, (f) => {
     it.each([
       ["with write-back", true],
       ["without write-back", false],
-    ])("are those of a lease %s", async (_, writeBack) => {
+    ])("matches the measured cost of acquire, extend, and release %s", async (_, writeBack) => {
       const client = f.client({ writeBack });
       const { locks } = client;
       const first = await locks.acquire(f.name());

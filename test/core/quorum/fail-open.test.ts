@@ -19,7 +19,7 @@ onNodes("lockedIfPossible on a quorum", 3, (f) => {
   const status = (status: number, rest = {}): FetchFault => ({ action: "status", status, ...rest });
   const paused = status(429, { headers: { "retry-after": "60" } });
 
-  it("uses the lock while a minority is down", async () => {
+  it("still uses the lock while a minority of nodes is down", async () => {
     expect(await outcomeOf(withFaults(down), f.name(), PATIENT)).toBe("locked");
     await using holder = await f.client().locks.acquire(f.name());
     expect(await outcomeOf(withFaults(down), holder.name, PATIENT)).toBe("timeout");
@@ -30,7 +30,7 @@ onNodes("lockedIfPossible on a quorum", 3, (f) => {
     ["returns 503", status(503)],
     ["is unresponsive", { action: "hang" }],
     ["is out of quota", status(400, { error: QUOTA })],
-  ])("runs without a lease if a majority %s, and leaves no vote behind", async (_, fault) => {
+  ])("runs without the lock and leaves no votes behind if a majority of nodes %s", async (_, fault) => {
     const name = f.name();
     expect(await outcomeOf(withFaults(fault, fault), name, { ttlMs: 60_000 })).toBe("unlocked");
     await vi.waitFor(async () => {
@@ -39,7 +39,7 @@ onNodes("lockedIfPossible on a quorum", 3, (f) => {
     }, 20_000);
   });
 
-  it("rejects if a majority is unresponsive but the remaining node reports a holder", async () => {
+  it("rejects with timeout if a majority is unresponsive but the remaining node reports a holder", async () => {
     await using holder = await f.client().locks.acquire(f.name());
     await vi.waitFor(
       async () => expect(await f.nodes[2]?.gateway.command("EXISTS", `holdfast:{${holder.name}}`)).toBe(1),
@@ -49,7 +49,7 @@ onNodes("lockedIfPossible on a quorum", 3, (f) => {
     expect(await outcomeOf(locks, holder.name, { waitMs: 0, answerWithinMs: 4000 })).toBe("timeout");
   });
 
-  it("rejects if the votes are split", async () => {
+  it("rejects with timeout if the votes are split between two callers", async () => {
     // The rival keeps its vote on the second node only, the caller gets the third, and the first is down.
     await using rival = await withFaults(undefined, undefined, down).acquire(f.name());
     expect(await outcomeOf(withFaults(down), rival.name, PATIENT)).toBe("timeout");
@@ -58,19 +58,19 @@ onNodes("lockedIfPossible on a quorum", 3, (f) => {
   it.each<[string, FetchFault, FetchFault, string]>([
     ["rate-limited", status(429), status(429), "unavailable"],
     ["rate-limited or down", status(429), down, "unavailable"],
-    ["asking for a pause", paused, paused, "unavailable"],
-    ["asking for a pause or down", paused, down, "unavailable"],
-    ["rejecting the token", status(401), status(401), "unauthorized"],
-    ["rejecting the token or down", status(401), down, "unavailable"],
-  ])("rejects if a majority is %s", async (_, first, second, code) => {
+    ["responding with Retry-After", paused, paused, "unavailable"],
+    ["responding with Retry-After or down", paused, down, "unavailable"],
+    ["rejecting the credentials", status(401), status(401), "unauthorized"],
+    ["rejecting the credentials or down", status(401), down, "unavailable"],
+  ])("rejects instead of running without the lock if a majority of nodes is %s", async (_, first, second, code) => {
     expect(await outcomeOf(withFaults(first, second), f.name(), PATIENT)).toBe(code);
   });
 
-  it("rejects if the quorum was never initialized", async () => {
+  it("rejects with unavailable if the quorum was never initialized", async () => {
     expect(await outcomeOf(f.client({ namespace: "new" }).locks, f.name(), PATIENT)).toBe("unavailable");
   });
 
-  it("finds the lock busy after the thread was blocked for longer than the time limit", async () => {
+  it("still reports a held lock as busy if the thread was blocked past the response time limit", async () => {
     await using holder = await f.client().locks.acquire(f.name());
     const slow: FetchFault = { action: "delay-request", delayMs: 30 };
     const outcome = outcomeOf(withFaults(slow, slow, slow), holder.name, { waitMs: 0 });

@@ -14,7 +14,7 @@ onNodes("a quorum with failing nodes", 5, (f) => {
     return records.filter((record) => record !== null && String(record).split(" ")[7] !== "-").length;
   };
 
-  it("grants a free name although the nearest node missed its release, and the others are slow", async () => {
+  it("grants a free lock even if the fastest node missed the release and the other nodes are slow", async () => {
     const [holder, far] = [f.client(), f.client()];
     const name = f.name();
     const lease = await holder.locks.acquire(name);
@@ -29,7 +29,7 @@ onNodes("a quorum with failing nodes", 5, (f) => {
     await next.release();
   });
 
-  it("grants a name to a waiter although a node still has the vote of its earlier try", async () => {
+  it("grants the lock to a waiter even if a node still holds a vote from the waiter's earlier round", async () => {
     const { locks, networks } = f.client({ nodeTimeoutMs: 250, retries: 0 });
     const name = f.name();
     const other = await f.client().locks.acquire(name, { ttlMs: 60_000 });
@@ -51,7 +51,7 @@ onNodes("a quorum with failing nodes", 5, (f) => {
     await lease.release();
   });
 
-  it("renews a lease although the state of another one in the same request is unknown", async () => {
+  it("keeps renewing a lease when another lease in the same renewal request can't reach a majority", async () => {
     const { locks, networks } = f.client({ nodeTimeoutMs: 200, retries: 0 });
     const [well, doubtful] = [f.name(), f.name()];
     for (const network of networks.slice(3)) network.fail({ action: "drop-request", ...always });
@@ -67,7 +67,7 @@ onNodes("a quorum with failing nodes", 5, (f) => {
     await x.release();
   });
 
-  it("withdraws the votes of all tries of an attempt when its lease is released", async () => {
+  it("withdraws the votes from every round of an acquire when the lease is released", async () => {
     const { locks, networks } = f.client({ nodeTimeoutMs: 250, retries: 0 });
     const name = f.name();
     const other = await f.client().locks.acquire(name);
@@ -84,7 +84,7 @@ onNodes("a quorum with failing nodes", 5, (f) => {
     await vi.waitFor(async () => expect(await votesOn(name)).toBe(0), 5000);
   });
 
-  it("lists names while a minority is down, and rejects while a majority is", async () => {
+  it("lists locks while a minority of nodes is down, and rejects while all nodes are down", async () => {
     const { locks, networks } = f.client({ nodeTimeoutMs: 500, retries: 0 });
     const name = f.name();
     for (const network of networks.slice(1, 3)) network.fail({ action: "drop-request", ...always });
@@ -99,7 +99,7 @@ onNodes("a quorum with failing nodes", 5, (f) => {
     await lease.release();
   });
 
-  it("keeps waiting for several names while a majority is down, and reports a timeout at the end", async () => {
+  it("keeps acquireAll waiting through a brief majority outage, and times out if a lock stays held", async () => {
     const { locks, networks } = f.client({ nodeTimeoutMs: 250, retries: 0 });
     const names = [f.name(), f.name()];
     const other = await f.client().locks.acquire(names[1] as string);
@@ -118,7 +118,7 @@ onNodes("a quorum with failing nodes", 5, (f) => {
     await all.release();
   });
 
-  it("an aborted acquire leaves no votes", async () => {
+  it("withdraws all votes when an acquire is aborted", async () => {
     const { locks, networks, store, events } = f.client({ nodeTimeoutMs: FOREVER });
     for (const network of networks.slice(1)) network.fail({ action: "hang", afterExecuting: true });
     const name = f.name();
@@ -133,7 +133,7 @@ onNodes("a quorum with failing nodes", 5, (f) => {
     await expect(store.health("holdfast", { signal: controller.signal })).rejects.toThrow("enough");
   });
 
-  it("reports a lease as lost once a majority has lost it, and withdraws the remaining votes", async () => {
+  it("reports a lease as lost and withdraws its remaining votes if a majority of nodes loses it", async () => {
     const { locks } = f.client();
     const name = f.name();
     const lease = await locks.acquire(name, { ttlMs: 10_000 });

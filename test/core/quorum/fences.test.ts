@@ -6,7 +6,7 @@ import { onNodes, type QuorumClient } from "./support/nodes.ts";
 const HOUR_MICROS = 3_600_000_000;
 const VOTING = [voteScript, writeBackScript].flatMap((script) => [script.digest, script.keyLockingDigest]);
 
-onNodes("the fencing tokens of a quorum", 3, (f) => {
+onNodes("fencing tokens on a quorum", 3, (f) => {
   const putAhead = async (node: number, name: string, fence: number) => {
     const record = `mutex 1 0 ${fence} ${fence} 0 - - 0 - - - 0 0 0 0 0 -`;
     await f.nodes[node]?.gateway.command("SET", `holdfast:{${name}}`, record);
@@ -27,7 +27,7 @@ onNodes("the fencing tokens of a quorum", 3, (f) => {
     return [first.fence, second.fence] as const;
   };
 
-  it("increase although the node with the greatest token is down, since the token was written to a majority", async () => {
+  it("tokens keep increasing with write-back even if the node that issued the highest one is down", async () => {
     const [first, second] = await twoFences(true);
     expect(first).toBeGreaterThan(Date.now() * 1000 + HOUR_MICROS / 2);
     expect(second).toBeGreaterThan(first);
@@ -39,7 +39,7 @@ onNodes("the fencing tokens of a quorum", 3, (f) => {
     return { namespace };
   };
 
-  it("exceed all that any node has known when the others are admitted", async () => {
+  it("new tokens exceed the highest token that any node had when foundQuorum added the other nodes", async () => {
     const known = Date.now() * 1000 + HOUR_MICROS;
     const namespace = f.name();
     await f.nodes[0]?.gateway.command("SET", `${namespace}:member`, `voting epoch 0 0 ${known} 10 -`);
@@ -64,7 +64,7 @@ onNodes("the fencing tokens of a quorum", 3, (f) => {
     return { fence, requests: acquired.length };
   };
 
-  it("take one round, even for the first lease of a client, with a new name and with a known one", async () => {
+  it("a new client gets a token in one request per node, for both new and previously used locks", async () => {
     const [name, options] = [f.name(), await newNamespace("one-round")];
     const first = await scriptsOf(f.client(options), name);
     expect(first.requests).toBe(3);
@@ -75,7 +75,7 @@ onNodes("the fencing tokens of a quorum", 3, (f) => {
     expect(second.fence).toBeGreaterThan(first.fence);
   });
 
-  it("shown by inspect are those of the lease, not the greater one of a late voter", async () => {
+  it("inspect() reports the lease's token, not a higher token from a node that voted late", async () => {
     const { locks, networks } = f.client();
     const name = f.name();
     await putAhead(2, name, Date.now() * 1000 + HOUR_MICROS);
@@ -90,7 +90,7 @@ onNodes("the fencing tokens of a quorum", 3, (f) => {
     await lease.release();
   });
 
-  it("may decrease without write-back", async () => {
+  it("tokens can decrease if writeBack is false", async () => {
     const [first, second] = await twoFences(false);
     expect(second).toBeLessThan(first);
   });

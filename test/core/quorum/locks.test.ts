@@ -6,7 +6,7 @@ import { listPages } from "../../support/pagination.ts";
 import { onNodes } from "./support/nodes.ts";
 
 onNodes("a quorum", 3, (f) => {
-  it("grants a name to one client at a time, with increasing fencing tokens", async () => {
+  it("grants a lock to one client at a time, with increasing fencing tokens", async () => {
     const [a, b] = [f.client(), f.client()];
     const name = f.name();
     const first = await a.locks.acquire(name);
@@ -19,7 +19,7 @@ onNodes("a quorum", 3, (f) => {
     await second.release();
   });
 
-  it("acquires several names as one lease, and waits while one is busy", async () => {
+  it("acquires several locks as one lease with acquireAll, and waits while they're held", async () => {
     const [a, b] = [f.client(), f.client()];
     const names = [f.name(), f.name(), f.name()];
     const all = await a.locks.acquireAll(names);
@@ -33,7 +33,7 @@ onNodes("a quorum", 3, (f) => {
     expect(await after.release()).toBe("released");
   });
 
-  it("returns the same lease for a repeated attempt, and attempt-ended after its release", async () => {
+  it("returns the same lease for a repeated attemptId, and rejects with attempt-ended after release", async () => {
     const [a, b] = [f.client(), f.client()];
     const name = f.name();
     const attemptId = `order-${name}`;
@@ -44,7 +44,7 @@ onNodes("a quorum", 3, (f) => {
     await expect(b.locks.acquire(name, { attemptId })).rejects.toMatchObject({ code: "attempt-ended" });
   });
 
-  it("keeps the lease of a repeated attempt when the first call of the attempt fails", async () => {
+  it("keeps the lease that a retry acquired when the original call with the same attemptId fails", async () => {
     const [a, b] = [f.client({ nodeTimeoutMs: 60_000, retries: 0 }), f.client()];
     const name = f.name();
     const attemptId = `order-${name}`;
@@ -76,7 +76,7 @@ onNodes("a quorum", 3, (f) => {
     expect(await lease.release()).toBe("released");
   });
 
-  it("sends every command through a wrapper of its store", async () => {
+  it("routes every command through the run() method of a store wrapper", async () => {
     const { store } = f.client();
     const calls: string[] = [];
     const wrapper: Store = {
@@ -102,7 +102,7 @@ onNodes("a quorum", 3, (f) => {
     );
   });
 
-  it("also works through a wrapper that has nothing but run", async () => {
+  it("works through a store wrapper that has only a run() method", async () => {
     const { store } = f.client();
     const locks = createLocks({ store: { run: (...call) => store.run(...call) } });
     const [one, two] = [f.name(), f.name()];
@@ -121,7 +121,7 @@ onNodes("a quorum", 3, (f) => {
     await expect(locks.semaphore(one, { permits: 2 }).acquire()).rejects.toThrow("exclusive locks only");
   });
 
-  it("shows the metadata of the holder while any node has it", async () => {
+  it("reports the holder's metadata as long as at least one node has it", async () => {
     const { locks, store } = f.client();
     const name = f.name();
     const key = `holdfast:{${name}}`;
@@ -145,7 +145,7 @@ onNodes("a quorum", 3, (f) => {
     await leader.resign();
   });
 
-  it("inspects, lists and force-releases names, and reports the state of each node", async () => {
+  it("inspects, lists, and force-releases locks, and reports the state of each node", async () => {
     const { locks, store } = f.client();
     const prefix = `${f.name()}-`;
     const names = Array.from({ length: 4 }, (_, i) => `${prefix}${i}`);

@@ -4,15 +4,15 @@ import { onNodes } from "./support/nodes.ts";
 
 const refused = { code: "refused", message: expect.stringMatching(/node-\d: .*newer version.*Upgrade/) };
 
-onNodes("nodes with records of a newer version", 3, (f) => {
+onNodes("quorum nodes with records written by a newer version", 3, (f) => {
   const store = (nodes: readonly number[], key: string, value: string) =>
     Promise.all(nodes.map((i) => f.nodes[i]?.gateway.command("SET", key, value)));
   const stored = (key: string) => Promise.all(f.nodes.map(({ gateway }) => gateway.command("GET", key)));
 
   it.each([
-    ["another format", () => "v2 voting abc 0 0 0 60000 - -"],
-    ["another state", (now: string) => now.replace("voting", "leaving")],
-  ])("a node with a membership in %s does not vote, and the record stays unchanged", async (_, change) => {
+    ["an unknown format", () => "v2 voting abc 0 0 0 60000 - -"],
+    ["an unknown state", (now: string) => now.replace("voting", "leaving")],
+  ])("a node doesn't vote or change its membership record if the record has %s", async (_, change) => {
     const namespace = f.name();
     const key = `${namespace}:member`;
     const { locks, store: quorum, stores } = f.client({ namespace });
@@ -34,7 +34,7 @@ onNodes("nodes with records of a newer version", 3, (f) => {
     expect((await stored(key)).slice(0, 2)).toEqual([newer, newer]);
   });
 
-  it("a node with additional fields in its membership votes, and keeps the fields", async () => {
+  it("a node still votes and preserves unknown fields in its membership record", async () => {
     const namespace = "newer-fields";
     const key = `${namespace}:member`;
     const { locks, store: quorum, stores } = f.client({ namespace });
@@ -53,7 +53,7 @@ onNodes("nodes with records of a newer version", 3, (f) => {
     for (const text of texts) expect(text).toMatch(/^voting .*\tregion eu$/);
   });
 
-  it("a lock in another format cannot be acquired, extended, force-released or inspected", async () => {
+  it("a lock in an unknown format can't be acquired, extended, released, force-released, or inspected", async () => {
     const { locks } = f.client();
     const name = f.name();
     const key = `holdfast:{${name}}`;

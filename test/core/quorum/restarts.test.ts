@@ -16,8 +16,8 @@ import { onNodes } from "./support/nodes.ts";
 const maxTtlMs = 1500;
 const patient = { timeout: 20_000, interval: 50 };
 
-onNodes("a node that lost its data", 3, (f) => {
-  it("votes again for a lease that is being renewed, so the lease survives the loss of each node's data in turn", async () => {
+onNodes("a quorum node that lost its data", 3, (f) => {
+  it("votes again for a lease that's being renewed, so the lease survives a rolling restart", async () => {
     // The lease must survive each restart, even on a busy machine.
     const ttlMs = 3000;
     const { locks, store, networks } = f.client({ maxTtlMs: ttlMs });
@@ -43,7 +43,7 @@ onNodes("a node that lost its data", 3, (f) => {
     await next.release();
   });
 
-  it("counts as failed while another node is down, and the error says when it can vote", async () => {
+  it("doesn't count toward a majority at first, and the error says when it can vote again", async () => {
     const { locks, networks } = f.client({ maxTtlMs: 60_000 });
     await f.nodes[0]?.restart();
     networks[1]?.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY });
@@ -55,7 +55,7 @@ onNodes("a node that lost its data", 3, (f) => {
     await (await f.client().locks.acquire(f.name())).release();
   });
 
-  it("votes again without foundQuorum, even if all nodes lost their data", async () => {
+  it("votes again after maxTtlMs without a foundQuorum call, even if all nodes are empty", async () => {
     const namespace = f.name();
     const { locks } = f.client({ namespace, maxTtlMs });
     const started = performance.now();
@@ -67,7 +67,7 @@ onNodes("a node that lost its data", 3, (f) => {
     expect(performance.now() - started).toBeGreaterThan(maxTtlMs);
   });
 
-  it("recovers once for all namespaces that share a membership", async () => {
+  it("needs only one foundQuorum call for all namespaces that share a membership", async () => {
     const { locks, stores } = f.client({ namespace: "tenant-1", membership: "tenants" });
     await foundQuorum(stores, { namespace: "tenants" });
     await (await locks.acquire("a")).release();
@@ -80,7 +80,7 @@ onNodes("a node that lost its data", 3, (f) => {
     ]);
   });
 
-  it("a database that is listed as two nodes is refused", async () => {
+  it("foundQuorum and tryAcquire reject if two nodes are the same database", async () => {
     const stores = [0, 1, 1].map((i) => restStore({ url: f.nodes[i]?.gateway.url ?? "", token: TOKEN }));
     await expect(foundQuorum(stores, { namespace: "doubled" })).rejects.toThrow(
       "node-2 and node-3 are the same database",
@@ -99,7 +99,7 @@ onNodes("a node that lost its data", 3, (f) => {
   });
 });
 
-describe("a redis-server that was restarted with its data", () => {
+describe("a quorum node whose redis-server restarted with its data intact", () => {
   const servers: RedisServer[] = [];
   const clients: Redis[] = [];
   beforeAll(async () => {
@@ -126,7 +126,7 @@ describe("a redis-server that was restarted with its data", () => {
     await server?.restart();
   };
 
-  it("does not vote at first, since its latest writes may be lost, unless restarts are declared durable", async () => {
+  it("is barred from voting at first if restarts is 'lossy', but not if it's 'durable'", async () => {
     for (const [restarts, state] of [
       ["lossy", "barred"],
       ["durable", "voting"],

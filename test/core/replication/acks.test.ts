@@ -26,7 +26,7 @@ const looksAfterStream = ({ requests }: Client) => {
 let names = 0;
 const newName = () => `acknowledged-${++names}`;
 
-describe("replica acknowledgement with a primary and two replicas", () => {
+describe("the acks option with a primary and two replicas", () => {
   if (!realRedis()) return;
   const connect = clients();
   let redis: ReplicatedRedis;
@@ -48,8 +48,8 @@ describe("replica acknowledgement with a primary and two replicas", () => {
     await lease.release();
   };
 
-  describe.each(KINDS)("over %s", (kind) => {
-    test("the write has two replicas: granted and extended. With one paused: too few for two, enough for one", async () => {
+  describe.each(KINDS)("with %s", (kind) => {
+    test("acquire and extend succeed only if the required number of replicas acknowledges the write", async () => {
       const [ours, one, plain] = await Promise.all([
         client(kind, acks(2)),
         client(kind, acks(1)),
@@ -92,7 +92,7 @@ describe("replica acknowledgement with a primary and two replicas", () => {
     });
   });
 
-  test("one request per operation, with the script and the WAIT in it", async () => {
+  test("sends WAIT in the same request as the script for acquire and extend, but not for release", async () => {
     const { locks, requests } = await client("restStore", acks(2));
     const first = await locks.acquire(newName());
     await first.extend();
@@ -110,7 +110,7 @@ describe("replica acknowledgement with a primary and two replicas", () => {
     await held.release();
   });
 
-  test("a busy lock does not depend on replicas, and neither does a wait without a grant", async () => {
+  test("reports a held lock as busy, without a replication error, while all replicas are paused", async () => {
     const [ours, plain] = await Promise.all([client("restStore", acks(2)), client("restStore")]);
     const name = newName();
     const lease = await plain.locks.acquire(name, { ttlMs: TTL_MS });
@@ -121,8 +121,8 @@ describe("replica acknowledgement with a primary and two replicas", () => {
     await lease.release();
   });
 
-  describe.each(["restStore", "ioredisStore"] as const)("a grant from the queue over %s", (kind) => {
-    test("is refused with too few replicas, and the name passes to the next waiter at once", async () => {
+  describe.each(["restStore", "ioredisStore"] as const)("a queued waiter using %s", (kind) => {
+    test("rejects and frees the lock immediately if too few replicas acknowledge its lease", async () => {
       const [holder, waiter] = await Promise.all([client(kind), client(kind, acks(2))]);
       const name = newName();
       const lease = await holder.locks.acquire(name, { ttlMs: TTL_MS });
@@ -136,7 +136,7 @@ describe("replica acknowledgement with a primary and two replicas", () => {
     });
   });
 
-  test("several names, latches, permits and guarded writes are acknowledged in the same way", async () => {
+  test("acquireAll, semaphores, latches, and guarded writes also reject if too few replicas acknowledge", async () => {
     const [ours, plain] = await Promise.all([client("restStore", acks(2)), client("restStore")]);
     const guard = createGuard({ store: ours.store });
     const several = [newName(), newName()];
@@ -159,7 +159,7 @@ describe("replica acknowledgement with a primary and two replicas", () => {
     expect(await latch.remaining(), "to look promises nothing").toBe(0);
   });
 
-  test("fsync: a server that cannot do it refuses, and nothing is left behind", async () => {
+  test("rejects with refused and leaves the lock free if fsync is set and Redis is older than 7.2", async () => {
     const plain = await client("restStore");
     for (const kind of KINDS) {
       const { locks } = await client(kind, acks(1, { fsync: true }));

@@ -7,11 +7,11 @@ import { clients, type Kind } from "./clients.ts";
 const TTL_MS = 4000;
 const ACKS = { acks: { replicas: 1, timeoutMs: 150 } };
 
-describe("the primary dies and its replica takes over", () => {
+describe("failover from a primary to its replica", () => {
   if (!realRedis()) return;
   const connect = clients();
 
-  test("an acknowledged lock is kept, with its fencing token. One that was not acknowledged is lost, and with acks nobody held it", async () => {
+  test("keeps a replicated lock and its fencing token, and grants an unreplicated lock twice only without acks", async () => {
     await using redis = await startReplicatedRedis({ replicas: 1 });
     const [replica] = redis.replicas as [typeof redis.primary];
     const admin = new Redis(redis.primary.port);

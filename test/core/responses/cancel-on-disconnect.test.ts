@@ -31,7 +31,7 @@ onEveryEngine("lockedResponse with cancelOnDisconnect", (f) => {
   }
 
   it.each(["cancels the body", "aborts the signal", "does both"])(
-    "cancels the source and then releases when the server %s",
+    "cancels the source stream and then releases the lock when the server %s",
     async (how) => {
       const cleanup = gate();
       const { open, client, cancel, isHeld } = createFeed(() => cleanup.opened);
@@ -50,7 +50,7 @@ onEveryEngine("lockedResponse with cancelOnDisconnect", (f) => {
     ["resolves", async () => {}],
     ["rejects", () => Promise.reject(new Error("already closed"))],
     ["never settles", () => new Promise(() => {})],
-  ])("has released when the reader's cancel() resolves, if the source's %s", async (_, cleanUp) => {
+  ])("releases the lock before body.cancel() resolves if the source stream's cancel() %s", async (_, cleanUp) => {
     const { open, cancel, isHeld } = createFeed(cleanUp);
     const began = Date.now();
     await (await open()).body?.cancel("gone");
@@ -59,14 +59,14 @@ onEveryEngine("lockedResponse with cancelOnDisconnect", (f) => {
     expect(cancel).toHaveBeenCalledExactlyOnceWith("gone");
   });
 
-  it("fails the body after an abort, so that a remaining reader can't mistake it for complete", async () => {
+  it("errors the body after an abort, so that a reader can't mistake it for complete", async () => {
     const { open, client } = createFeed();
     const text = (await open()).text();
     client.abort();
     await expect(text).rejects.toBe(client.signal.reason);
   });
 
-  it("doesn't log an error that the disconnect itself causes in the source", async () => {
+  it("doesn't log a source stream error that the disconnect caused", async () => {
     const { open, client, isHeld } = createFeed();
     const body = new ReadableStream({
       start: (source) => client.signal.addEventListener("abort", () => source.error(new Error("aborted"))),
@@ -78,7 +78,7 @@ onEveryEngine("lockedResponse with cancelOnDisconnect", (f) => {
     expect(await isHeld()).toBe(false);
   });
 
-  it("doesn't call the function or keep a permit if the client disconnects while waiting", async () => {
+  it("doesn't call the handler or keep a permit if the client disconnects while waiting", async () => {
     const [{ open, client, permits, isHeld }, fn] = [createFeed(), vi.fn()];
     const holder = await permits.acquire();
     const waiting = open(fn);
@@ -90,7 +90,7 @@ onEveryEngine("lockedResponse with cancelOnDisconnect", (f) => {
     expect([fn.mock.calls, await isHeld()]).toEqual([[], false]);
   });
 
-  it("cancels the source if the client disconnected before the function returned", async () => {
+  it("cancels the source stream if the client disconnected before the handler returned", async () => {
     const { open, client, cancel, respond, isHeld } = createFeed();
     await open(() => {
       client.abort();
@@ -100,7 +100,7 @@ onEveryEngine("lockedResponse with cancelOnDisconnect", (f) => {
     expect([cancel.mock.calls, await isHeld()]).toEqual([[[client.signal.reason]], false]);
   });
 
-  it("still delivers a complete body and reports a lost lease", async () => {
+  it("delivers a complete body normally, and errors the body with LockLostError if the lease is lost", async () => {
     const { open, revoke } = createFeed();
     expect(await (await open(() => new Response("all"))).text()).toBe("all");
     const response = await open();
@@ -108,7 +108,7 @@ onEveryEngine("lockedResponse with cancelOnDisconnect", (f) => {
     await expect(response.text()).rejects.toThrow(LockLostError);
   });
 
-  it.each([{}, { cancelOnDisconnect: false }])("ignores a disconnect with %j", async (given) => {
+  it.each([{}, { cancelOnDisconnect: false }])("keeps the lock and the source stream after a disconnect if the options are %j", async (given) => {
     const { permits, client, respond, cancel, isHeld } = createFeed();
     const response = await lockedResponse(permits, { ...given, signal: client.signal }, respond);
     client.abort();
@@ -117,7 +117,7 @@ onEveryEngine("lockedResponse with cancelOnDisconnect", (f) => {
     expect([cancel.mock.calls, await isHeld()]).toEqual([[], true]);
   });
 
-  it("rejects an invalid value before sending a request", async () => {
+  it("rejects a non-boolean cancelOnDisconnect before sending a request", async () => {
     const send = vi.fn();
     const options = { cancelOnDisconnect: "yes" as never };
     await expect(lockedResponse(f.client({ fetch: send }).locks, "feed", options, vi.fn())).rejects.toThrow(

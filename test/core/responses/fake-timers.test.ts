@@ -2,7 +2,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { createLocks, lockedResponse } from "../../../packages/sdk/core/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 
-it("releases the lock of an unread 100 KB response while an app's test has stopped the timers", async () => {
+it("lockedResponse releases the lock for an unread 100 KB response under fake timers", async () => {
   const { setImmediate } = globalThis;
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());

@@ -15,7 +15,7 @@ function silentOrigin(type = "text/csv") {
 }
 
 onEveryEngine("waiting for the first chunk of a compressed response", (f) => {
-  it("ends in lockedResponse when the lease is lost", async () => {
+  it("lockedResponse rejects and cancels the source stream if the lease is lost", async () => {
     const [{ locks }, name, origin] = [f.client(), f.name(), silentOrigin()];
     const rejected = expect(lockedResponse(locks, name, origin.respond)).rejects.toThrow(LockLostError);
     await origin.reading;
@@ -24,7 +24,7 @@ onEveryEngine("waiting for the first chunk of a compressed response", (f) => {
     expect(origin.cancel).toHaveBeenCalledOnce();
   });
 
-  it("ends in lockRoute when the lease is lost", async () => {
+  it("lockRoute responds with 503 and cancels the source stream if the lease is lost", async () => {
     const [{ locks }, name, origin] = [f.client(), f.name(), silentOrigin()];
     const response = new Hono().get("/", lockRoute(name, { locks }), origin.respond).request("/");
     await origin.reading;
@@ -33,7 +33,7 @@ onEveryEngine("waiting for the first chunk of a compressed response", (f) => {
     expect(origin.cancel).toHaveBeenCalledOnce();
   });
 
-  it("ends with cancelOnDisconnect when the client disconnects", async () => {
+  it("cancelOnDisconnect cancels the source stream and releases the lock if the client disconnects", async () => {
     const [{ locks }, name, origin, client] = [f.client(), f.name(), silentOrigin(), new AbortController()];
     const options = { signal: client.signal, cancelOnDisconnect: true };
     const response = lockedResponse(locks, name, options, origin.respond);
@@ -43,7 +43,7 @@ onEveryEngine("waiting for the first chunk of a compressed response", (f) => {
     expect([origin.cancel.mock.calls.length, (await locks.inspect(name)).held]).toEqual([1, false]);
   });
 
-  it("doesn't hold back the headers of a silent event stream", async () => {
+  it("lockedResponse returns an event stream's headers without waiting for a chunk", async () => {
     const [{ locks }, { respond }] = [f.client(), silentOrigin("text/event-stream")];
     const response = await lockedResponse(locks, f.name(), { cancelOnDisconnect: true }, respond);
     expect(response.headers.has("content-encoding")).toBe(false);

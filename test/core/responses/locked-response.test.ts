@@ -37,7 +37,7 @@ onEveryEngine("lockedResponse", (f) => {
     return { ...client, name, response, cancel, source: await promise };
   }
 
-  it("passes on the head and each chunk at once, and the end after the release", async () => {
+  it("forwards the status, headers, and chunks immediately, and releases the lock before the body ends", async () => {
     const headers = new Headers({ "set-cookie": "a=1" });
     headers.append("set-cookie", "b=2");
     const { response, source, name } = await start({}, { status: 201, statusText: "Made", headers });
@@ -57,28 +57,28 @@ onEveryEngine("lockedResponse", (f) => {
     expect([(await reader.read()).done, await isHeld(name)]).toEqual([true, false]);
   });
 
-  it("releases before the end although the client releases in the background by default", async () => {
+  it("releases the lock before the body ends even if the client's default is release: 'background'", async () => {
     const { response, source, name } = await start({}, {}, { defaults: { release: "background" } });
     source.close();
     await response.text();
     expect(await isHeld(name)).toBe(false);
   });
 
-  it("releases before the last byte of a Content-Length", async () => {
+  it("releases the lock before sending the last byte of a body with a Content-Length", async () => {
     const { response, source, name } = await start({}, { headers: { "content-length": "3" } });
     source.enqueue(bytes("one"));
     source.close();
     expect([(await readerOf(response).read()).value, await isHeld(name)]).toEqual([bytes("one"), false]);
   });
 
-  it("passes on a body that is longer than its Content-Length", async () => {
+  it("forwards the whole body even if it's longer than its Content-Length", async () => {
     const { response, source } = await start({}, { headers: { "content-length": "3" } });
     for (const text of ["one", "two"]) source.enqueue(bytes(text));
     source.close();
     expect(await response.text()).toBe("onetwo");
   });
 
-  it("releases before it returns a response without a body, or throws the function's error", async () => {
+  it("releases the lock before returning a bodyless response or rethrowing the handler's error", async () => {
     const [{ locks }, name] = [f.client({ fetch: slowFetch }), f.name()];
     const [empty, error] = [new Response(null, { status: 204 }), new Error("busy")];
     expect(await lockedResponse(locks, name, () => empty)).toBe(empty);
@@ -87,7 +87,7 @@ onEveryEngine("lockedResponse", (f) => {
     expect(await isHeld(name)).toBe(false);
   });
 
-  it("holds the lock after its reader has left, and releases it inside waitUntil", async () => {
+  it("holds the lock until the source ends if the reader cancels, then releases it within waitUntil", async () => {
     const kept: Promise<unknown>[] = [];
     const { response, source, name, cancel } = await start({}, {}, { waitUntil: (work) => kept.push(work) });
     const isHeldAtExit = Promise.all(kept).then(() => isHeld(name));
@@ -100,7 +100,7 @@ onEveryEngine("lockedResponse", (f) => {
     expect(cancel).not.toHaveBeenCalled();
   });
 
-  it("frees the lock after an error of the body, which a late reader gets after the chunks before it", async () => {
+  it("releases the lock if the body errors, and gives a late reader the earlier chunks, then the error", async () => {
     const { response, source, name } = await start();
     source.enqueue(bytes("one"));
     await sleep(1);
@@ -112,7 +112,7 @@ onEveryEngine("lockedResponse", (f) => {
     await expect(reader.read()).rejects.toThrow("reset");
   });
 
-  it("logs an error that no reader gets", async () => {
+  it("logs a source stream error if the reader has already canceled", async () => {
     const [log, error] = [vi.spyOn(console, "error").mockImplementation(() => {}), new Error("not saved")];
     onTestFinished(() => log.mockRestore());
     const { response, source } = await start();
@@ -125,7 +125,7 @@ onEveryEngine("lockedResponse", (f) => {
   it.each([
     { chunks: 15, staysHeld: false },
     { chunks: 100, staysHeld: true },
-  ])("reads about 1 MB ahead in a body of $chunks chunks of 64 KB", async ({ chunks, staysHeld }) => {
+  ])("buffers at most about 1 MB ahead of the reader for a body of $chunks 64 KB chunks", async ({ chunks, staysHeld }) => {
     const [name, { source, respond }] = [f.name(), eager(chunks)];
     const response = await lockedResponse(f.client().locks, name, respond);
     await sleep(1000);
@@ -134,7 +134,7 @@ onEveryEngine("lockedResponse", (f) => {
     expect((await response.arrayBuffer()).byteLength).toBe(chunks * CHUNK_BYTES);
   });
 
-  it("lets timers run while it discards a body that is always ready", async () => {
+  it("doesn't starve timers while draining a canceled body whose chunks are always ready", async () => {
     const [name, { source, respond }] = [f.name(), eager(1000)];
     const response = await lockedResponse(f.client().locks, name, respond);
     await sleep(1000);
@@ -144,7 +144,7 @@ onEveryEngine("lockedResponse", (f) => {
     expect(await isHeld(name)).toBe(false);
   });
 
-  it("ends its work at the limit although the reader has stalled", async () => {
+  it("cancels the source and settles waitUntil at the maximum hold time if the reader has stalled", async () => {
     const [kept, { source, respond }] = [[] as Promise<unknown>[], eager(100)];
     const { locks } = f.client({ waitUntil: (work) => kept.push(work) });
     const response = await lockedResponse(locks, f.name(), respond);
@@ -159,7 +159,7 @@ onEveryEngine("lockedResponse", (f) => {
     [{}, 5],
     [{ ttlMs: 600_000 }, 10],
     [{ renew: { maxHoldMs: 1_200_000 } }, 20],
-  ])("with %j ends an endless body after %i minutes", async (options, minutes) => {
+  ])("with options %j, errors an endless body with max-hold after %i minutes", async (options, minutes) => {
     const [{ response, name }, began] = [await start(options), Date.now()];
     await expect(response.text()).rejects.toMatchObject({ reason: "max-hold" });
     expect(Math.round((Date.now() - began) / 60_000)).toBe(minutes);
@@ -169,7 +169,7 @@ onEveryEngine("lockedResponse", (f) => {
   });
 
   it.each([{ ttlMs: 600_000 }, { renew: { maxHoldMs: 600_000 } }])(
-    "obeys a client's defaults %j",
+    "takes the maximum hold time from the client defaults %j",
     async (defaults) => {
       const [{ locks }, began] = [f.client({ defaults }), Date.now()];
       const response = await lockedResponse(locks, f.name(), () => new Response(new ReadableStream()));
@@ -178,14 +178,14 @@ onEveryEngine("lockedResponse", (f) => {
     },
   );
 
-  it("cancels the source and fails the body when the lease is lost", async () => {
+  it("cancels the source stream and errors the body when the lease is lost", async () => {
     const { response, name, cancel } = await start();
     await f.client().locks.forceRelease(name);
     await expect(response.text()).rejects.toThrow(LockLostError);
     expect(cancel).toHaveBeenCalledWith(expect.any(LockLostError));
   });
 
-  it("rejects if the lease was lost before the function returned", async () => {
+  it("rejects with LockLostError if the lease was lost before the handler returned", async () => {
     const { source, respond } = eager(100);
     const call = lockedResponse(f.client().locks, f.name(), { renew: false }, () =>
       sleep(31_000).then(respond),
@@ -194,7 +194,7 @@ onEveryEngine("lockedResponse", (f) => {
     expect(source.cancel).toHaveBeenCalledOnce();
   });
 
-  it("delivers a finished body although the release fails", async () => {
+  it("delivers the complete body even if releasing the lock fails", async () => {
     const { response, source, network } = await start();
     disconnect(network);
     source.enqueue(bytes("whole"));
@@ -202,7 +202,7 @@ onEveryEngine("lockedResponse", (f) => {
     expect(await response.text()).toBe("whole");
   });
 
-  it("lets a body end under its lock while the client closes", async () => {
+  it("keeps the lock for an unfinished body after locks.close() is called", async () => {
     const { response, source, name, locks } = await start();
     const closed = locks.close();
     await sleep(1000);
@@ -211,7 +211,7 @@ onEveryEngine("lockedResponse", (f) => {
     await Promise.all([response.text(), closed]);
   });
 
-  it("holds the permits of a semaphore", async () => {
+  it("holds a semaphore's permits until the body has been read", async () => {
     const [{ locks }, name] = [f.client(), f.name()];
     const response = await lockedResponse(
       locks.semaphore(name, { permits: 5 }),
@@ -223,7 +223,7 @@ onEveryEngine("lockedResponse", (f) => {
     expect(await isHeld(name)).toBe(false);
   });
 
-  it("refuses wrong arguments before any request", async () => {
+  it("rejects invalid arguments before sending any request", async () => {
     const [send, fn] = [vi.fn(), vi.fn()];
     const { locks } = f.client({ fetch: send });
     for (const [args, message] of [
@@ -243,7 +243,7 @@ onEveryEngine("lockedResponse", (f) => {
     expect(send).not.toHaveBeenCalled();
   });
 
-  it("refuses a result that it cannot send, and frees the lock", async () => {
+  it("rejects and releases the lock if the handler returns a non-Response or an already read Response", async () => {
     const [name, used] = [f.name(), new Response("text")];
     await used.text();
     for (const result of [undefined, new ReadableStream(), used]) {

@@ -6,7 +6,7 @@ const MB = 1_048_576;
 const CHUNK = new Uint8Array(65_536);
 const advance = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
-onEveryEngine("concurrent lockedResponse bodies", (f) => {
+onEveryEngine("the buffer budget shared by concurrent lockedResponse bodies", (f) => {
   async function start(
     bytes: number,
     options: RequestOptions & { cancelOnDisconnect?: true } = {},
@@ -32,7 +32,7 @@ onEveryEngine("concurrent lockedResponse bodies", (f) => {
   const countHeld = async (all: readonly Started[]) =>
     (await Promise.all(all.map(({ isHeld }) => isHeld()))).filter(Boolean).length;
 
-  it("buffer at most 42 MB together if they're unread, and late readers still get everything", async () => {
+  it("limits 20 unread bodies to 42 MB in total, and late readers still get every byte", async () => {
     const all = await startMany(20, 5 * MB);
     await advance(30_000);
     expect(bufferedMb(all)).toBeLessThan(42);
@@ -40,7 +40,7 @@ onEveryEngine("concurrent lockedResponse bodies", (f) => {
     expect(await countHeld(all)).toBe(0);
   });
 
-  it("stay within the budget even if some of them have finished", async () => {
+  it("still counts unread bodies that are fully buffered and have released their locks", async () => {
     const all: Started[] = [];
     for (let i = 0; i < 20; i++) {
       all.push(await start(10 * MB));
@@ -51,7 +51,7 @@ onEveryEngine("concurrent lockedResponse bodies", (f) => {
     expect(bufferedMb(all)).toBeLessThan(42);
   });
 
-  it("buffer at most 56 MB together if 100 readers stall", async () => {
+  it("limits 100 bodies with stalled readers to 56 MB in total", async () => {
     const all = await startMany(100, 2 * MB);
     const readers = all.map(({ response }) => response.body?.getReader());
     await advance(20_000);
@@ -59,7 +59,7 @@ onEveryEngine("concurrent lockedResponse bodies", (f) => {
     await Promise.all(readers.map((reader) => reader?.cancel()));
   });
 
-  it("all release their locks if their clients have disconnected", async () => {
+  it("doesn't delay releasing any lock once the clients have disconnected", async () => {
     const client = new AbortController();
     const all = await startMany(20, 10 * MB, { signal: client.signal });
     client.abort();
@@ -67,7 +67,7 @@ onEveryEngine("concurrent lockedResponse bodies", (f) => {
     expect(await countHeld(all)).toBe(0);
   });
 
-  it("don't keep a short body from releasing its lock", async () => {
+  it("lets small bodies release their locks while large bodies fill the budget", async () => {
     await startMany(4, 100 * MB);
     await advance(15_000);
     const short = await startMany(5, 0.9 * MB);
@@ -75,13 +75,13 @@ onEveryEngine("concurrent lockedResponse bodies", (f) => {
     expect(await countHeld(short)).toBe(0);
   });
 
-  it("all release their locks if they fit in the budget together", async () => {
+  it("lets all unread bodies release their locks if they fit in the budget together", async () => {
     const all = await startMany(19, 2 * MB);
     await advance(15_000);
     expect(await countHeld(all)).toBe(0);
   });
 
-  it("keep counting while their sources are quiet", async () => {
+  it("still counts buffered bytes while a body's source stream is idle", async () => {
     const startQuiet = () => start(15 * MB, { cancelOnDisconnect: true }, "goes quiet");
     const all = [await startQuiet(), await startQuiet()];
     const late: Started[] = [];
@@ -93,7 +93,7 @@ onEveryEngine("concurrent lockedResponse bodies", (f) => {
     expect(bufferedMb([...all, ...late])).toBeLessThan(48);
   });
 
-  it("leave room for a medium body beside one that's too large", async () => {
+  it("lets a 4 MB body release its lock while a 100 MB body is unread", async () => {
     await start(100 * MB);
     await advance(15_000);
     const { isHeld } = await start(4 * MB);
@@ -101,7 +101,7 @@ onEveryEngine("concurrent lockedResponse bodies", (f) => {
     expect(await isHeld()).toBe(false);
   });
 
-  it("leave room for a short unread body when stalled readers have used the budget", async () => {
+  it("lets a small unread body release its lock when stalled readers have used up the budget", async () => {
     const readers = (await startMany(60, 2 * MB)).map(({ response }) => response.body?.getReader());
     await advance(2000);
     const { isHeld } = await start(0.9 * MB);
@@ -110,7 +110,7 @@ onEveryEngine("concurrent lockedResponse bodies", (f) => {
     await Promise.all(readers.map((reader) => reader?.cancel()));
   });
 
-  it("don't keep a later body from releasing its lock once they've finished", async () => {
+  it("lets a new body release its lock after earlier unread bodies are fully buffered", async () => {
     for (let i = 0; i < 5; i++) {
       const { isHeld } = await start(30 * MB);
       await advance(12_000);
@@ -118,7 +118,7 @@ onEveryEngine("concurrent lockedResponse bodies", (f) => {
     }
   });
 
-  it("resume buffering when another body is canceled", async () => {
+  it("lets a paused body resume buffering when another body is canceled", async () => {
     const first = await start(100 * MB);
     await advance(15_000);
     const second = await start(20 * MB);

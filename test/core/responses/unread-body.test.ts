@@ -32,13 +32,13 @@ onEveryEngine("a lockedResponse body that nobody reads", (f) => {
     expect((await response.arrayBuffer()).byteLength).toBe(chunks * chunkBytes);
   });
 
-  it("releases the lock right away if it's under 1 MB, however short its chunks are", async () => {
+  it("releases the lock immediately if the body is under 1 MB, even with tiny chunks", async () => {
     const { isHeld } = await start(30_000, 30);
     await advance(1000);
     expect(await isHeld()).toBe(false);
   });
 
-  it("stops buffering at the limit and waits for a late reader", async () => {
+  it("stops buffering at the size limit and holds the lock until a late reader finishes", async () => {
     const { response, source, isHeld } = await start(40, MB);
     await advance(60_000);
     expect([await isHeld(), source.pulls]).toEqual([true, 34]);
@@ -46,7 +46,7 @@ onEveryEngine("a lockedResponse body that nobody reads", (f) => {
     expect(await isHeld()).toBe(false);
   });
 
-  it.each([0, 30_000])("is discarded above the limit if the signal aborts after %i ms", async (ms) => {
+  it.each([0, 30_000])("is drained and discarded if it exceeds the buffer limit and the signal aborts after %i ms", async (ms) => {
     const client = new AbortController();
     const { response, source, isHeld } = await start(100, MB, { signal: client.signal });
     await advance(ms);
@@ -57,7 +57,7 @@ onEveryEngine("a lockedResponse body that nobody reads", (f) => {
     await expect(response.text()).rejects.toBe(client.signal.reason);
   });
 
-  it("is kept below the limit even if the signal has aborted, which may only have limited the wait", async () => {
+  it("stays readable after the signal aborts if it fits within the buffer limit", async () => {
     const timeout = new AbortController();
     const { response } = await start(3, MB, { signal: timeout.signal });
     timeout.abort();
@@ -65,7 +65,7 @@ onEveryEngine("a lockedResponse body that nobody reads", (f) => {
     expect((await response.arrayBuffer()).byteLength).toBe(3 * MB);
   });
 
-  it("isn't buffered for a reader that's just slow", async () => {
+  it("isn't buffered in full once a slow reader has started reading", async () => {
     const { response, source, isHeld } = await start(20, MB);
     await response.body?.getReader().read();
     await advance(60_000);

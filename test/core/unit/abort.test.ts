@@ -2,7 +2,7 @@ import { expect, it, vi } from "vitest";
 import { watchListeners } from "../../../packages/dev/testing/index.ts";
 import { onAbort } from "../../../packages/sdk/core/abort.ts";
 
-it("removes the listener with the last callback, and adds a new one later", () => {
+it("onAbort removes its shared listener with the last callback and adds one for the next callback", () => {
   const { signal } = new AbortController();
   const listeners = watchListeners(signal);
   const stops = [1, 2].map(() => onAbort(signal, () => {}));
@@ -17,7 +17,7 @@ it("removes the listener with the last callback, and adds a new one later", () =
   expect(listeners.size).toBe(0);
 });
 
-it("does not call a callback that an earlier one has removed", () => {
+it("onAbort doesn't call a callback that an earlier callback unregistered", () => {
   const controller = new AbortController();
   const second = vi.fn();
   onAbort(controller.signal, () => stop());

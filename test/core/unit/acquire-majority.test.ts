@@ -54,7 +54,7 @@ function take(nodes: readonly Scripted[], options: QuorumOptions = {}, signal?: 
 /** Flushes promises that don't depend on a timer. */
 const settled = (clock: ManualClock) => clock.advance(0);
 
-it("counts once a majority has the greatest token on record, and no sooner", async () => {
+it("a quorum grants a lock only after a majority of nodes has stored the highest fencing token", async () => {
   const clock = manualClock();
   const raise = late();
   let granted: unknown;
@@ -70,7 +70,7 @@ it("counts once a majority has the greatest token on record, and no sooner", asy
   expect(granted).toMatchObject({ status: "granted", fence: 7 });
 });
 
-it("gives the time that nodes grant which have the token, not that of nodes which refused it", async () => {
+it("a quorum computes remainingMs only from the nodes that stored the lease's fencing token", async () => {
   const refuses = () => 0;
   const nodes = [
     { vote: yes("a", 1, 60_000), raise: refuses },
@@ -82,7 +82,7 @@ it("gives the time that nodes grant which have the token, not that of nodes whic
   expect(await take(nodes)).toMatchObject({ status: "granted", remainingMs: 900 });
 });
 
-it("gives several names one token, and has each of them record it", async () => {
+it("acquireAll on a quorum gives all locks the same fencing token and writes it to every node", async () => {
   const raised: (readonly string[])[] = [];
   const nodes = ["a", "b", "c"].map(
     (epoch): Store => ({
@@ -100,7 +100,7 @@ it("gives several names one token, and has each of them record it", async () => 
   expect(raised).toEqual(Array(3).fill(["9", "9"]));
 });
 
-it("ends when a majority is impossible, and says of each node why", async () => {
+it("a quorum acquire rejects with each node's reason once a majority is impossible", async () => {
   const nodes = [
     { vote: barred("a", 41_000) },
     { vote: barred("b", 0) },
@@ -116,7 +116,7 @@ it("ends when a majority is impossible, and says of each node why", async () => 
 });
 
 it.each(["it has a majority without it", "it was aborted"])(
-  "leaves no timer behind when a slow node rejects it after %s",
+  "a quorum acquire leaves no timer pending if a slow node votes no after %s",
   async (reason) => {
     const clock = manualClock();
     const slow = late();

@@ -23,14 +23,14 @@ const CALLERS = {
 const SAME_ZONE =
   /Cloudflare error 1042.*service binding.*global_fetch_strictly_public.*target Worker is deployed/;
 
-describe.each(Object.entries(CALLERS))("%s", (_, create) => {
+describe.each(Object.entries(CALLERS))("error messages from %s", (_, create) => {
   const failureWith = (fetch: typeof globalThis.fetch) => failureOf(create(fetch).inspect("invoice"));
 
   it.each([
     "error code: 1042",
     `<span class="cf-error-code">1042</span> ${TOKEN}`,
     `{"error_code":1042,"echo":"${TOKEN}"}`,
-  ])("names the fix for Cloudflare's error page %s, and quotes nothing else", async (page) => {
+  ])("explain the fix without leaking the token if Cloudflare's error page is %s", async (page) => {
     const { code, message } = await failureWith(async () => new Response(page, { status: 404 }));
     expect(code).toBe("refused");
     expect(message).toMatch(SAME_ZONE);
@@ -41,12 +41,12 @@ describe.each(Object.entries(CALLERS))("%s", (_, create) => {
     [429, 1027, "unavailable"],
     [500, 1101, "unavailable"],
     [403, 1020, "unauthorized"],
-  ])("keeps Cloudflare's error code for HTTP %i", async (status, number, code) => {
+  ])("include Cloudflare's error code from an HTTP %i response", async (status, number, code) => {
     const error = await failureWith(async () => new Response(`error code: ${number}`, { status }));
     expect(error).toMatchObject({ code, message: expect.stringContaining(`Cloudflare error ${number}`) });
   });
 
-  it("still points to the URL for any other 404", async () => {
+  it("suggest checking the URL for a 404 that isn't a Cloudflare error page", async () => {
     const { message } = await failureWith(async () => new Response("Not found: 1042", { status: 404 }));
     expect(message).toContain("check that the URL");
   });
@@ -55,19 +55,19 @@ describe.each(Object.entries(CALLERS))("%s", (_, create) => {
     [new TypeError("Unsupported cache mode: no-store"), "Unsupported cache mode: no-store"],
     [new Error("Network connection lost."), "failed: Network connection lost."],
     [new TypeError("fetch failed", { cause: new Error("other side closed") }), "failed: other side closed"],
-  ])("keeps the explanation of %s", async (cause, expected) => {
+  ])("include the underlying message if fetch rejects with %s", async (cause, expected) => {
     const error = await failureWith(() => Promise.reject(cause));
     expect(error).toMatchObject({ code: "unavailable", message: expect.stringContaining(expected), cause });
   });
 
-  it("doesn't quote an error that contains the token", async () => {
+  it("omit the fetch error's message and cause if it contains the token", async () => {
     const error = await failureWith(() => Promise.reject(new TypeError(`rejected ${TOKEN}`)));
     expect(error.message).not.toContain("rejected");
     expect(error.cause).toBeUndefined();
   });
 });
 
-it("a client that has reached the service treats error 1042 as an outage, and still names the fix", async () => {
+it("createClient reports Cloudflare error 1042 as unavailable, with the fix, if it reached the service before", async () => {
   const problem = { type: "urn:holdfast:problem:unauthorized", title: "Unauthorized" };
   const responses = [Response.json(problem, { status: 401 })];
   const client = CALLERS.createClient(
@@ -80,21 +80,21 @@ it("a client that has reached the service treats error 1042 as an outage, and st
   });
 });
 
-it("upstashStore names the fix for error 1042", async () => {
+it("upstashStore explains how to fix Cloudflare error 1042", async () => {
   vi.stubGlobal("fetch", async () => new Response("error code: 1042", { status: 404 }));
   onTestFinished(() => void vi.unstubAllGlobals());
   const store = upstashStore(new Redis({ url: options.url, token: TOKEN }), { retry: options.retry });
   await expect(createLocks({ store }).inspect("invoice")).rejects.toThrow(SAME_ZONE);
 });
 
-it("a quorum keeps the explanation of a node that failed", async () => {
+it("quorumStore includes a failed node's error message in its own error", async () => {
   const nodes = [1, 2, 3].map(() => storeOver(() => Promise.reject(new Error("Network connection lost."))));
   await expect(createLocks({ store: quorumStore(nodes) }).inspect("invoice")).rejects.toThrow(
     "Network connection lost",
   );
 });
 
-it("a TCP store keeps its client's explanation, but not the arguments", async () => {
+it("a TCP store reports the Redis client's error message with command arguments redacted", async () => {
   const send = sendOver({
     send: () => Promise.reject(new Error("Connection is closed. Dropped hunter2")),
   } as unknown as Connection);
@@ -111,19 +111,19 @@ describe("durableObjectStore", () => {
   it.each([
     overloaded("Durable Object storage operation exceeded timeout which caused object to be reset"),
     new Error("Handler does not export a fetch() function"),
-  ])("keeps the explanation of %s, also for the next call", async (error) => {
+  ])("includes the original message in the errors of consecutive calls if fetch rejects with %s", async (error) => {
     const locks = locksOver(() => Promise.reject(error));
     await expect(locks.inspect("invoice")).rejects.toThrow(error.message);
     await expect(locks.inspect("invoice")).rejects.toThrow(error.message);
   });
 
-  it("keeps the development server's explanation of a 503", async () => {
+  it("includes the body of the development server's 503 response in the error", async () => {
     const locks = locksOver(async () => new Response('Worker "shop-locks" not found.', { status: 503 }));
     await expect(locks.inspect("invoice")).rejects.toThrow('Worker "shop-locks" not found');
   });
 
   it.each([(message: string) => new Error(message), overloaded])(
-    "hides a request that the error echoes (%#)",
+    "redacts the request body if an error message echoes it (case %#)",
     async (make) => {
       vi.useFakeTimers();
       onTestFinished(() => void vi.useRealTimers());
@@ -152,11 +152,11 @@ it.each([
   [`rejected ${btoa("a long encoded credential")}`, "rejected …"],
   ["80:error:0A00010B:SSL routines:tls_get_more_records:wrong version number:../ssl/record.c:354:", ""],
   ["lookup of redis-main failed", "lookup of … failed"],
-])("masks addresses and credentials in %j", (message, expected) => {
+])("safeErrorMessage redacts addresses and credentials in %j", (message, expected) => {
   expect(safeErrorMessage(message, ["http://redis-main/"])).toBe(expected);
 });
 
-it("a runtime without performance.now() gets a clear error from the first call", async () => {
+it("the first call rejects with the required wrangler version if performance.now() is missing", async () => {
   vi.stubGlobal("performance", undefined);
   onTestFinished(() => void vi.unstubAllGlobals());
   const failure = failureOf(CALLERS.restStore(vi.fn()).tryAcquire("invoice"));

@@ -9,7 +9,7 @@ const POLICY = { retries: 3, minDelayMs: 50, maxDelayMs: 1000 };
 const cause = new Error("connection reset");
 const LOST: TryOutcome<string> = { retry: "network", text: "the connection failed", cause };
 
-it("gives each try twice the time of the one before, up to the store's timeout, and reports the cause", async () => {
+it("withRetries doubles each attempt's timeout up to the store's timeout, then rejects with the cause", async () => {
   const clock = manualClock();
   const limits: number[] = [];
   const failing = withRetries(clock, POLICY, 1500, { attemptMs: 500 }, async (limitMs) => {
@@ -36,7 +36,7 @@ async function giveUpOn(failure: TryOutcome<string>, options: RunOptions, policy
 }
 
 it.each(["network", "timeout", "status", "busy"] as const)(
-  "repeats a request until its caller's time is over, with pauses: %s",
+  "withRetries retries %s failures with backoff until the caller's retry window ends",
   async (retry) => {
     for (const options of [retryFor(20_000), { patienceMs: 20_000 }]) {
       const { tries, endedAt } = await giveUpOn({ retry }, options);
@@ -48,7 +48,7 @@ it.each(["network", "timeout", "status", "busy"] as const)(
 );
 
 it.each([1000, 2000, 3000])(
-  "makes a last try at the end of a short patience of %i ms",
+  "withRetries makes its last attempt at the end of a short retry window (patienceMs: %i)",
   async (patienceMs) => {
     const { endedAt } = await giveUpOn(LOST, { patienceMs });
     expect(endedAt).toBeGreaterThanOrEqual(patienceMs);
@@ -57,18 +57,18 @@ it.each([1000, 2000, 3000])(
 );
 
 it.each<[string, TryOutcome<string>, RunOptions]>([
-  ["its caller has no wait", LOST, {}],
-  ["its caller does not wait", { retry: "busy" }, { patienceMs: 0 }],
-  ["the script itself has failed", { retry: "status", otherwise: "its error" }, retryFor(20_000)],
-])("gives a request only the retries of the policy if %s", async (_, failure, options) => {
+  ["the caller sets no retry window", LOST, {}],
+  ["patienceMs is 0", { retry: "busy" }, { patienceMs: 0 }],
+  ["the script itself failed", { retry: "status", otherwise: "its error" }, retryFor(20_000)],
+])("withRetries stops after the policy's number of retries if %s", async (_, failure, options) => {
   expect((await giveUpOn(failure, options)).tries).toBe(4);
 });
 
-it("repeats nothing with retries: 0", async () => {
+it("withRetries makes only one attempt if retries is 0", async () => {
   expect((await giveUpOn(LOST, retryFor(20_000), { ...POLICY, retries: 0 })).tries).toBe(1);
 });
 
-it("retries a busy server for as long as the caller waits, also with minDelayMs: 0", async () => {
+it("withRetries retries a busy server for as long as the caller waits, even with minDelayMs: 0", async () => {
   const clock = manualClock();
   const until = (ms: number) => async () =>
     clock.now() < ms ? { retry: "busy" as const } : { answer: "yes" };
@@ -77,7 +77,7 @@ it("retries a busy server for as long as the caller waits, also with minDelayMs:
   await Promise.all([expect(answer).resolves.toBe("yes"), clock.advance(100_000)]);
 });
 
-it("ends with the signal's reason when that aborts during a pause", async () => {
+it("withRetries rejects with the abort reason if the signal aborts between attempts", async () => {
   const clock = manualClock();
   const caller = new AbortController();
   const retrying = withRetries(clock, POLICY, 5000, { signal: caller.signal }, async () => LOST);
@@ -88,7 +88,7 @@ it("ends with the signal's reason when that aborts during a pause", async () => 
   expect(clock.pendingTimers).toBe(0);
 });
 
-it("spreads the retries of many clients over the second half of each pause", async () => {
+it("withRetries jitters retry delays between half of the backoff and the full backoff", async () => {
   const clock = manualClock();
   const firstPauses: number[] = [];
   const onRetry = ({ delayMs }: { delayMs: number }) => void firstPauses.push(delayMs);

@@ -53,10 +53,10 @@ function inWorker(behindMs: number, stepMs: number, jitter = 128) {
 }
 
 it.each([
-  ["at once", Number.POSITIVE_INFINITY],
+  ["in one jump", Number.POSITIVE_INFINITY],
   ["in steps", 50],
 ])(
-  "gets an answer in a Worker that has computed for 25 seconds, whose clock catches up %s",
+  "a request succeeds in a Worker whose clock lags by 25 seconds and catches up %s",
   async (_, stepMs) => {
     expect(await inWorker(25_000, stepMs).run()).toBe(1);
   },
@@ -66,18 +66,18 @@ it.each([
   { waitMs: 0, jitter: 0 },
   { waitMs: 0, jitter: 255 },
   { waitMs: 10_000, jitter: 128 },
-])("gets a response whenever the clock catches up within 30 seconds: %j", async ({ waitMs, jitter }) => {
+])("a request succeeds in a Worker whose clock lags by any amount up to 30 seconds: %j", async ({ waitMs, jitter }) => {
   for (let behindMs = 0; behindMs <= 30_000; behindMs += ROUND_TRIP_MS)
     await expect(inWorker(behindMs, 50, jitter).run(waitMs), `after ${behindMs} ms`).resolves.toBe(1);
 });
 
-it("gives up in a Worker whose clock never catches up", async () => {
+it("a request rejects with unavailable within 10 attempts if the Worker's clock never catches up", async () => {
   const { run, requests } = inWorker(1e9, 50);
   await expect(run()).rejects.toMatchObject({ code: "unavailable" });
   expect(requests.count).toBeLessThanOrEqual(10);
 });
 
-it("lets calls that wait for a script to be loaded outlast a blocked thread", async () => {
+it("calls that wait for a script to load still succeed if the thread is blocked for 6 seconds", async () => {
   const clock = manualClock();
   const send: Transport["send"] = async (commands) => {
     await new Promise<void>((resolve) => clock.setTimeout(resolve, ROUND_TRIP_MS));

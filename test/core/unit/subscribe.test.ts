@@ -3,7 +3,7 @@ import { manualClock } from "../../../packages/dev/testing/index.ts";
 import { systemClock } from "../../../packages/sdk/core/clock.ts";
 import { subscribeBy } from "../../../packages/sdk/core/store/subscribe.ts";
 
-it("a subscription ends on the server too if its signal aborts while it opens", async () => {
+it("a subscription rejects and closes its connection if its signal aborts while it's opening", async () => {
   const ended = vi.fn();
   const subscribe = subscribeBy(systemClock, 5000, (_channel, _events, signal) => {
     return new Promise((resolve) => signal.addEventListener("abort", () => resolve(ended())));
@@ -15,7 +15,7 @@ it("a subscription ends on the server too if its signal aborts while it opens", 
   expect(ended).toHaveBeenCalledOnce();
 });
 
-it("a subscription that the server does not confirm within timeoutMs fails, and is closed", async () => {
+it("a subscription rejects and closes if the server doesn't confirm it within timeoutMs", async () => {
   const clock = manualClock();
   let opened: AbortSignal | undefined;
   const subscribe = subscribeBy(clock, 5000, (_channel, _events, signal) => {

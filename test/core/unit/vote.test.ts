@@ -6,8 +6,8 @@ import { decodeVote, proposeFence } from "../../../packages/sdk/core/quorum/vote
 import type { Reply, Store } from "../../../packages/sdk/core/store/store.ts";
 
 it.each<[string, Reply, string]>([
-  ["a name of another kind", ["kind", "semaphore", 3], "kind-mismatch"],
-  ["a record of a newer version", ["newer"], "refused"],
+  ["a reply that the name belongs to another kind of lock", ["kind", "semaphore", 3], "kind-mismatch"],
+  ["a reply that a newer version wrote the record", ["newer"], "refused"],
   ["a vote without fencing tokens", ["e", "granted", 1000, "o", 5], "unavailable"],
   ["a vote with too few fencing tokens", ["e", "granted", 1000, "o", 5, 7], "unavailable"],
   [
@@ -15,15 +15,15 @@ it.each<[string, Reply, string]>([
     ["e", "granted", 1000, "o", 5, 7, Number.MAX_SAFE_INTEGER],
     "unavailable",
   ],
-  ["a rejection of a name that was not requested", ["e", "held", 3, 30, 40, 5], "unavailable"],
+  ["a 'held' reply for a lock that wasn't requested", ["e", "held", 3, 30, 40, 5], "unavailable"],
   ["a truncated reply", ["e", "held", 1], "unavailable"],
-  ["the reply of another script", ["queued", 1, 1, 1, 1], "unavailable"],
+  ["a reply from a different script", ["queued", 1, 1, 1, 1], "unavailable"],
   ["an empty reply", null, "unavailable"],
-])("decodeVote refuses %s", (_, reply, code) => {
+])("decodeVote throws on %s", (_, reply, code) => {
   expect(() => decodeVote(reply, ["a", "b"])).toThrow(expect.objectContaining({ code }));
 });
 
-it("a client proposes the time that a majority of the nodes has reached, so one wrong clock does not matter", async () => {
+it("proposeFence uses the time that a majority of nodes has reached, ignoring one wrong clock", async () => {
   const clock = manualClock(1_000_000);
   const stores = [1, 2, 3].map((): Store => ({ run: async () => null }));
   const quorum = createQuorum("test", stores, { clock });

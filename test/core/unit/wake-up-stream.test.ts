@@ -6,7 +6,7 @@ import { WakeUps } from "../../../packages/sdk/core/queue/wake-up-stream.ts";
 
 // test/properties/wake-up-messages.test.ts checks deadlines under arbitrary delays and clock faults.
 
-it("a stream that opens after it was closed is not open", async () => {
+it("WakeUps stays closed if its stream finishes opening after the last listener closed", async () => {
   const clock = manualClock();
   const late = sleep(clock, 500).then(() => ({ closed: Promise.resolve() }));
   const wakeUps = new WakeUps(clock, () => late, "channel");
@@ -18,7 +18,7 @@ it("a stream that opens after it was closed is not open", async () => {
   expect(wakeUps.open).toBe(false);
 });
 
-it("the server's clock may be set: its latest reply counts, and no lease begins after its notification arrived", () => {
+it("the server clock estimate follows the latest reply and never starts a lease in the future", () => {
   const clock = manualClock();
   const serverClock = createServerClock(clock);
   const startOf = (grantedAt: number) => serverClock.deadline(grantedAt, 2000)?.from.now;

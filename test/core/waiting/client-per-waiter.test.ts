@@ -9,7 +9,7 @@ const ROUND_TRIP_MS = 20;
 /** Providers bill for each script and each command it runs. */
 const BILLED = /^cmdstat_(?:evalsha|get|set|time|publish|z\w+|restore|pexpire|exists|del):calls=(\d+)/gm;
 
-onEveryEngine("waiters with a client each", (fixture) => {
+onEveryEngine("20 waiters that each use a separate client", (fixture) => {
   const clients = (openingMs: (waiter: number) => number) =>
     Promise.all(
       Array.from({ length: WAITERS }, (_, i) =>
@@ -22,7 +22,7 @@ onEveryEngine("waiters with a client each", (fixture) => {
       ),
     );
 
-  it("P6 are served in order, however long their streams take to open", async () => {
+  it("P6 acquire the lock in queue order, however long their notification streams take to open", async () => {
     const { name, holder } = await heldName(fixture);
     // On a busy machine, later waiters' streams may open long before earlier waiters' streams.
     const waiting = (await clients((waiter) => (waiter * 797) % 1500)).map(async ({ locks }, metadata) => {
@@ -40,10 +40,10 @@ onEveryEngine("waiters with a client each", (fixture) => {
   // In real time, the numbers depend on the machine.
   if (inject("time") === "virtual")
     describe.each([
-      { leases: "usual leases", ttlMs: 30_000, maxRequests: 4.1, maxBilled: 19.5, maxRoundTrips: 2.3 },
-      { leases: "short leases", ttlMs: 2000, maxRequests: 3.1, maxBilled: 13.5, maxRoundTrips: 1.3 },
+      { leases: "30-second leases", ttlMs: 30_000, maxRequests: 4.1, maxBilled: 19.5, maxRoundTrips: 2.3 },
+      { leases: "2-second leases", ttlMs: 2000, maxRequests: 3.1, maxBilled: 13.5, maxRoundTrips: 1.3 },
     ])("with $leases", ({ ttlMs, maxRequests, maxBilled, maxRoundTrips }) => {
-      it.each([0, 20])("keep to the documented cost of a grant (%i ms of work)", async (workMs) => {
+      it.each([0, 20])("stay within the documented cost per acquisition (%i ms of work)", async (workMs) => {
         const name = fixture.name();
         const all = await clients(() => 0);
         // The gateway adds 1 ms to each request.

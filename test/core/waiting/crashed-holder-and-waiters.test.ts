@@ -35,30 +35,30 @@ async function delayBehind(
   return grantedAt(await waiting) - (holder?.expiresAt ?? Number.NaN);
 }
 
-onEveryEngine("P7 a holder that dies with its waiters", (f) => {
+onEveryEngine("P7 recovery after a holder and its waiters crash together", (f) => {
   const notified: Connect = (options) => f.client(options).locks;
   const polls: Connect = (options) => polling(f, options).locks;
   // On a shared machine, hundreds of waiters would take longer than a claim window.
   const many = inject("time") === "virtual" ? 450 : 30;
 
-  it.each([5, 12, many])("%i waiters of one client cost less than two claim windows", async (waitersEach) => {
+  it.each([5, 12, many])("takes less than 2 * claimMs after the lease expires, with %i waiters from one client", async (waitersEach) => {
     expect(await delayBehind(f, notified, { clients: 1, waitersEach })).toBeLessThan(2 * CLAIM_MS);
   });
 
-  it("so do waiters that poll", async () => {
+  it("takes less than 2 * claimMs after the lease expires if the waiters poll", async () => {
     expect(await delayBehind(f, polls, { clients: 1, waitersEach: many / 2 })).toBeLessThan(2 * CLAIM_MS);
   });
 
   it.each([
-    ["are notified", notified],
+    ["use notifications", notified],
     ["poll", polls],
-  ])("waiters that %s add one lock-delay to the holder's, not one each", async (_, connect) => {
+  ])("adds at most one lockDelayMs for all crashed waiters, not one each, if they %s", async (_, connect) => {
     const lockDelayMs = 2000;
     const doomed = { clients: 1, waitersEach: 6, lockDelayMs };
     expect(await delayBehind(f, connect, doomed)).toBeLessThan(2 * (CLAIM_MS + lockDelayMs));
   });
 
-  it("waiters of many clients cost one TTL more", async () => {
+  it("takes at most one extra TTL if the crashed waiters belong to 60 different clients", async () => {
     expect(await delayBehind(f, notified, { clients: 60, waitersEach: 1 })).toBeLessThan(
       2 * CLAIM_MS + TTL_MS,
     );

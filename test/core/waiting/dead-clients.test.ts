@@ -24,8 +24,8 @@ async function channels({ gateway }: Fixture): Promise<ReadonlySet<string>> {
   return new Set((await gateway.command("PUBSUB", "CHANNELS")) as string[]);
 }
 
-onEveryWay("P7 dead waiters", (fixture, client, way) => {
-  it("P7 a dead waiter delays those behind it by one claim window, which starts when it is granted the lock", async () => {
+onEveryWay("P7 crashed waiters", (fixture, client, way) => {
+  it("P7 a crashed waiter delays the next waiter by one claimMs, counted from the lock's release", async () => {
     const { name, holder } = await heldName(fixture);
     const { fetch, die } = killableNetwork();
     const [, next] = await enqueue(fixture, name, [
@@ -40,7 +40,7 @@ onEveryWay("P7 dead waiters", (fixture, client, way) => {
     expect(delay).toBeLessThan(CLAIM_MS + SLACK_MS);
   });
 
-  it.each([2, 10, 40])("P7 %i dead waiters cost little more than one", async (count) => {
+  it.each([2, 10, 40])("P7 %i crashed waiters delay the next live waiter only slightly longer than one does", async (count) => {
     const { name, holder } = await heldName(fixture);
     const before = await channels(fixture);
     const { fetch, die } = killableNetwork();
@@ -66,13 +66,13 @@ onEveryWay("P7 dead waiters", (fixture, client, way) => {
   });
 });
 
-onEveryEngine("P7 many dead waiters", (fixture) => {
+onEveryEngine("P7 many crashed waiters", (fixture) => {
   it.each([
     [3, 0],
     [10, 3],
     [40, 0],
   ])(
-    "P7 %i that died before their streams were open cost one claim window, with %i behind the live one",
+    "P7 %i waiters that crashed before subscribing delay a live waiter by about one claimMs (%i more behind it)",
     async (before, behind) => {
       const { name, holder } = await heldName(fixture);
       const { fetch, die } = killableNetwork();
@@ -87,7 +87,7 @@ onEveryEngine("P7 many dead waiters", (fixture) => {
     },
   );
 
-  it("P7 60 dead waiters for 30 permits cost the live ones one claim window", async () => {
+  it("P7 60 crashed waiters on a 30-permit semaphore delay the live waiters by about one claimMs", async () => {
     const name = fixture.name();
     const permits = 30;
     const semaphore = (options = {}) => fixture.client(options).locks.semaphore(name, { permits });

@@ -39,7 +39,7 @@ onEveryEngine("P1 forged notifications", (fixture) => {
     };
   };
 
-  it("P1 damaged grants and those of others are none, and the waiter keeps waiting", async () => {
+  it("P1 a waiter ignores grant notifications that are malformed or addressed to another waiter", async () => {
     const { name, holder, waiting, nonce, publish, settled } = await scene();
     const [fence, now] = [holder.fence + 1, Date.now()];
     for (const leaseMs of ["-300", "300.5", "NaN", "Infinity", "1e9", "0x1000", ""])
@@ -63,11 +63,11 @@ onEveryEngine("P1 forged notifications", (fixture) => {
   });
 
   it.each([
-    ["a claim window", (now: number) => `${now} ${CLAIM_MS}`],
+    ["claimMs", (now: number) => `${now} ${CLAIM_MS}`],
     ["300,000 years", (now: number) => `${now} 9999999999999999`],
-    ["a claim window in the year 5138", () => `99999999999999 ${CLAIM_MS}`],
-    ["300,000 years from the year 318857", () => "9999999999999999 9999999999999999"],
-  ])("P1 a forged grant of %s for a short lease is trusted for at most its TTL", async (_, times) => {
+    ["claimMs starting in the year 5138", () => `99999999999999 ${CLAIM_MS}`],
+    ["300,000 years starting in the year 318857", () => "9999999999999999 9999999999999999"],
+  ])("P1 a waiter with a short TTL trusts a forged grant for at most that TTL, if the grant claims to last %s", async (_, times) => {
     const { name, holder, waiting, nonce, publish } = await scene({ ttlMs: CLAIM_MS });
     await publish(`granted ${nonce} ${holder.fence + 1} ${times(Date.now())}`);
     const lease = await waiting;
@@ -77,7 +77,7 @@ onEveryEngine("P1 forged notifications", (fixture) => {
     await holder.release();
   });
 
-  it("P1 a forged grant for a lease that is longer than the claim window is found out by its confirmation", async () => {
+  it("P1 a waiter whose TTL exceeds claimMs detects a forged grant when it confirms with the server", async () => {
     const { holder, waiter, waiting, nonce, publish, settled } = await scene();
     const before = scriptRequests(waiter.network).length;
     await publish(`granted ${nonce} ${holder.fence + 1} ${Date.now()} 30000`);
@@ -88,7 +88,7 @@ onEveryEngine("P1 forged notifications", (fixture) => {
     expect((await waiting).fence).toBeGreaterThan(holder.fence + 1);
   });
 
-  it("P1 a repeated notification creates one lease, and does not affect the next wait", async () => {
+  it("P1 a duplicate grant notification doesn't affect the client's next wait", async () => {
     const { name, holder, waiter, waiting, nonce, publish } = await scene();
     await holder.release();
     const lease = await waiting;
@@ -99,7 +99,7 @@ onEveryEngine("P1 forged notifications", (fixture) => {
     expect((await next).fence).toBeGreaterThan(lease.fence);
   });
 
-  it("a notification of a newer version is read as far as it is known, or makes the waiter poll", async () => {
+  it("a waiter polls on an unknown notification type and ignores unknown fields in a grant", async () => {
     const { name, holder, waiter, waiting, nonce, publish, settled } = await scene({ ttlMs: CLAIM_MS });
     const before = scriptRequests(waiter.network).length;
     await publish(`moved ${nonce} eu 1`);

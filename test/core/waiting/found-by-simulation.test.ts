@@ -11,7 +11,7 @@ import { onEveryEngine } from "../../support/fixture.ts";
 import { digestRequests, enqueue, heldName, polling, restOptions } from "./queue.ts";
 
 // Bugs found by `npm run simulate`, each with the first seed that showed it.
-onEveryEngine("found by simulation", (fixture) => {
+onEveryEngine("regressions found by simulation", (fixture) => {
   /**
    * Creates a client whose first acquire reports that the lease already ended, as if the original response was lost.
    * Counts acquire requests.
@@ -30,15 +30,15 @@ onEveryEngine("found by simulation", (fixture) => {
   }
 
   it.each<[string, (locks: Locks, name: string, options: AcquireOptions) => Promise<Lease>]>([
-    ["mutex seed 2: an acquire", (locks, name, options) => locks.acquire(name, options)],
-    ["many seed 5: an acquireAll", (locks, name, options) => locks.acquireAll([name, `${name}-2`], options)],
-  ])("%s whose lease ended before any answer arrived is retried", async (_, acquire) => {
+    ["acquire (mutex seed 2)", (locks, name, options) => locks.acquire(name, options)],
+    ["acquireAll (many seed 5)", (locks, name, options) => locks.acquireAll([name, `${name}-2`], options)],
+  ])("%s retries if its lease ended before any response arrived", async (_, acquire) => {
     const lease = await acquire(missing().locks, fixture.name(), { waitMs: 10_000 });
     expect(lease.remainingMs()).toBeGreaterThan(0);
     await lease.release();
   });
 
-  it("the retry continues the same wait, with its time and its number of requests", async () => {
+  it("the retry after an ended lease counts toward the original waitMs and maxRequests", async () => {
     const { name } = await heldName(fixture);
     const { locks, asked } = missing(600);
     const error = await locks.acquire(name, { waitMs: 1000, maxRequests: 4 }).catch((error) => error);
@@ -48,14 +48,14 @@ onEveryEngine("found by simulation", (fixture) => {
     expect(asked.times).toBe(4);
   });
 
-  it("mutex seed 4: a request that does not wait reports that the store did not answer in time", async () => {
+  it("tryAcquire rejects with unavailable if its lease ended before any response arrived (mutex seed 4)", async () => {
     const { locks } = missing();
     await expect(locks.tryAcquire(fixture.name(), { ttlMs: 500 })).rejects.toMatchObject({
       code: "unavailable",
     });
   });
 
-  it("a wait whose few polls come too late for its grant takes the lock with its last request", async () => {
+  it("a waiter with a low maxRequests acquires the lock with its last request if it missed its reservation", async () => {
     const { name, holder } = await heldName(fixture);
     const options = { waitMs: 1500, maxRequests: 3, claimMs: 400 };
     const [waiting] = await enqueue(fixture, name, [() => polling(fixture).locks.acquire(name, options)]);
@@ -63,7 +63,7 @@ onEveryEngine("found by simulation", (fixture) => {
     expect(await (await waiting).release()).toBe("released");
   });
 
-  it("update seed 11: a wait with few requests polls when the lease expires, even if it was told of that twice", async () => {
+  it("a waiter with a low maxRequests polls when the lease expires, even after an extension (update seed 11)", async () => {
     const name = fixture.name();
     const { locks, network } = await fixture.warmClient();
     const holder = await fixture.client().locks.acquire(name, { ttlMs: 2000 });
@@ -79,8 +79,8 @@ onEveryEngine("found by simulation", (fixture) => {
 
   it.each([
     ["is about to expire", { ttlMs: 80 }],
-    ["has a short lock-delay", { ttlMs: 500, lockDelayMs: 80 }],
-  ])("such a wait also gets the lock of a dead holder whose lease %s", async (_, options) => {
+    ["has a short lock delay", { ttlMs: 500, lockDelayMs: 80 }],
+  ])("a waiter with a low maxRequests promptly gets the lock of a crashed holder whose lease %s", async (_, options) => {
     const name = fixture.name();
     await fixture.client().locks.acquire(name, options);
     const started = performance.now();
@@ -93,7 +93,7 @@ onEveryEngine("found by simulation", (fixture) => {
     [10, 10_000],
     [5, 16_000],
   ])(
-    "a writer with %i requests does not spend them all on the expiries of dead readers",
+    "a writer with maxRequests: %i still gets the lock if crashed readers expire one after another",
     async (maxRequests, byMs) => {
       const { read, write } = (await fixture.warmClient()).locks.readWrite(fixture.name());
       for (let i = 0; i < 12; i++) await read.acquire({ ttlMs: 2000 + 25 * i });
@@ -103,7 +103,7 @@ onEveryEngine("found by simulation", (fixture) => {
     },
   );
 
-  it("mutex seed 1: an endless wait stops when it has sent maxRequests", async () => {
+  it("a wait with waitMs: Infinity rejects with timeout once it reaches maxRequests (mutex seed 1)", async () => {
     const { name } = await heldName(fixture);
     const { locks, network } = polling(fixture);
     const waiting = locks.acquire(name, { waitMs: Number.POSITIVE_INFINITY, maxRequests: 4 });

@@ -23,8 +23,8 @@ function freezable() {
   return { clock, fetch: send, freeze };
 }
 
-onEveryEngine("a process that was frozen does not trust its stream", (fixture) => {
-  it("in its next wait", async () => {
+onEveryEngine("a client whose notification stream stalled while its process was frozen", (fixture) => {
+  it("opens a new stream for its next wait and acquires the lock promptly", async () => {
     const { freeze, ...options } = freezable();
     const { locks, network } = fixture.client(options);
     const [first, second] = [await heldName(fixture), await heldName(fixture)];
@@ -40,7 +40,7 @@ onEveryEngine("a process that was frozen does not trust its stream", (fixture) =
     expect(subscriptions(network)).toHaveLength(2);
   });
 
-  it("in a wait that began before", async () => {
+  it("acquires the lock promptly in a wait that began before the freeze", async () => {
     const { freeze, ...options } = freezable();
     const { locks } = fixture.client(options);
     const { name, holder } = await heldName(fixture);

@@ -5,12 +5,12 @@ import { enqueue, listeningClient } from "./queue.ts";
 
 const CLAIM_MS = 1000;
 
-onEveryEngine("P1 the deadline of a lease from a notification", (fixture) => {
+onEveryEngine("P1 the time remaining on a newly granted lease", (fixture) => {
   it.each([
-    ["polls", 1, CLAIM_MS / 2],
-    ["extends the lease, if the poll was slow, too", 2, 2 * CLAIM_MS],
+    ["by polling", 1, CLAIM_MS / 2],
+    ["by extending the lease if the poll is also slow", 2, 2 * CLAIM_MS],
   ])(
-    "a waiter that has little of its grant left %s, so that no work begins without time",
+    "a notified waiter whose reservation has nearly expired gets more time %s",
     async (_, times, leftMs) => {
       const holder = await fixture.client().locks.acquire(fixture.name());
       const waiter = await listeningClient(fixture);
@@ -24,7 +24,7 @@ onEveryEngine("P1 the deadline of a lease from a notification", (fixture) => {
     },
   );
 
-  it("a grant whose first reply was lost has its whole TTL, without a renewal", async () => {
+  it("a lease has most of its TTL left, without a renewal, if the first acquire reply was lost", async () => {
     const { locks, network } = await fixture.warmClient();
     network.fail({ action: "hang", afterExecuting: true });
     // The first attempt takes half the TTL.

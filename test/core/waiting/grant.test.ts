@@ -11,7 +11,7 @@ import {
   subscriptions,
 } from "./queue.ts";
 
-onEveryEngine("a lease from a notification", (fixture) => {
+onEveryEngine("a lease granted to a waiter by notification", (fixture) => {
   const waitingClient = async (name: string, options = {}) => {
     const client = await listeningClient(fixture);
     const holder = await fixture.client().locks.acquire(name);
@@ -19,7 +19,7 @@ onEveryEngine("a lease from a notification", (fixture) => {
     return { ...client, holder, waiting };
   };
 
-  it("a grant from the queue costs three requests: join, confirm, release", async () => {
+  it("costs three requests: join the queue, confirm, and release", async () => {
     const name = fixture.name();
     const { network, holder, waiting } = await waitingClient(name);
     await sleep(100);
@@ -33,7 +33,7 @@ onEveryEngine("a lease from a notification", (fixture) => {
     expect(subscriptions(network)).toHaveLength(0);
   });
 
-  it("is confirmed before its caller gets it, and needs no request after that", async () => {
+  it("is confirmed for its full TTL before acquire() resolves, and needs no renewal request", async () => {
     const name = fixture.name();
     const { network, holder, waiting, events } = await waitingClient(name, { claimMs: 600, ttlMs: 4000 });
     await holder.release();
@@ -49,7 +49,7 @@ onEveryEngine("a lease from a notification", (fixture) => {
     expect(await lease.release()).toBe("released");
   });
 
-  it("a TTL shorter than the claim window is granted in full, without a confirmation", async () => {
+  it("needs no confirmation request if its TTL is shorter than claimMs", async () => {
     const name = fixture.name();
     const { network, holder, waiting } = await waitingClient(name, { claimMs: 2000, ttlMs: 400 });
     await holder.release();

@@ -3,10 +3,10 @@ import { expect, inject, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { enqueue, heldName, listeningClient } from "./queue.ts";
 
-onEveryEngine("the end of a wait", (fixture) => {
+onEveryEngine("acquire() at the end of waitMs", (fixture) => {
   // In real time, the last poll can be late on a busy machine.
   if (inject("time") === "virtual")
-    it("polls once more, and finds a lock that became free without a notification", async () => {
+    it("polls one last time and acquires a lock that became free without a notification", async () => {
       const { name } = await heldName(fixture);
       const { locks } = await listeningClient(fixture);
       const [waiting] = await enqueue(fixture, name, [() => locks.acquire(name, { waitMs: 2000 })]);
@@ -15,7 +15,7 @@ onEveryEngine("the end of a wait", (fixture) => {
       expect((await waiting).name).toBe(name);
     });
 
-  it("is not before waitMs, although the last poll has found the lock busy", async () => {
+  it("doesn't time out before waitMs, even if the last poll found the lock busy", async () => {
     const { name } = await heldName(fixture);
     const error = await fixture
       .client()

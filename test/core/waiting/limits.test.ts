@@ -10,8 +10,8 @@ import {
   untilWaiting,
 } from "./queue.ts";
 
-onEveryWay("limits of a wait", (fixture, client, way) => {
-  it("waitMs: 0 tries once like tryAcquire, but throws if the name is busy", async () => {
+onEveryWay("wait limits", (fixture, client, way) => {
+  it("acquire() with waitMs: 0 makes one attempt and rejects with LockTimeoutError if the lock is held", async () => {
     const { name, holder } = await heldName(fixture);
     const { locks, network } = client();
     expect(await locks.tryAcquire(name)).toBeNull();
@@ -25,7 +25,7 @@ onEveryWay("limits of a wait", (fixture, client, way) => {
     expect((await locks.acquire(name, { waitMs: 0 })).fence).toBeGreaterThan(holder.fence);
   });
 
-  it("maxWaiters refuses callers that would have more waiters ahead of them, and reports how long ago the lock was granted", async () => {
+  it("acquire() rejects early with LockTimeoutError and heldForMs if maxWaiters callers are already queued", async () => {
     const { name, holder } = await heldName(fixture);
     const wait = () => client().locks.acquire(name, { maxWaiters: 2 });
     const waiting = await enqueue(fixture, name, [wait, wait]);
@@ -42,7 +42,7 @@ onEveryWay("limits of a wait", (fixture, client, way) => {
   });
 
   it.each([2, 4, 8])(
-    "maxRequests: %i is respected, and includes the request that leaves the queue",
+    "a wait with maxRequests: %i stays within that limit, including the request to leave the queue",
     async (maxRequests) => {
       const { name } = await heldName(fixture);
       const { locks, network } = client();

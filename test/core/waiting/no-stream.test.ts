@@ -30,9 +30,9 @@ function clientOf(fixture: Fixture, subscribe: Subscribe) {
   return { locks: createLocks({ store }), network, subscribed: () => subscribed };
 }
 
-onEveryEngine("no notifications", (fixture) => {
+onEveryEngine("waiting when notifications don't work", (fixture) => {
   it.each(Object.entries(broken))(
-    "if subscribe %s, the waiter polls, rarely, and is served",
+    "a waiter polls at a limited rate and acquires the lock if subscribe() %s",
     async (_, subscribe) => {
       const { name, holder } = await heldName(fixture);
       const { locks, network, subscribed } = clientOf(fixture, subscribe);
@@ -46,7 +46,7 @@ onEveryEngine("no notifications", (fixture) => {
     },
   );
 
-  it("maxRequests is respected even if the stream breaks", async () => {
+  it("a waiter stays within maxRequests even if the notification stream breaks", async () => {
     const { name } = await heldName(fixture);
     const { locks, network } = clientOf(fixture, async () => ({ closed: sleep(300) }));
     await expect(locks.acquire(name, { waitMs: 1000, maxRequests: 2 })).rejects.toThrow("was not free");
@@ -54,7 +54,7 @@ onEveryEngine("no notifications", (fixture) => {
     expect(digestRequests(network).length).toBe(2);
   });
 
-  it("the next wait does not try to subscribe again if the store has refused", async () => {
+  it("later waits don't try to subscribe again after subscribe() rejects", async () => {
     const { name } = await heldName(fixture);
     const { locks, subscribed } = clientOf(fixture, () => Promise.reject(new Error("no streaming here")));
     for (let i = 0; i < 3; i++) await locks.acquire(name, { waitMs: 60 }).catch(() => {});

@@ -15,7 +15,7 @@ import {
   wakeUpAddress,
 } from "./queue.ts";
 
-onEveryEngine("one stream per client", (fixture) => {
+onEveryEngine("a client's notification stream", (fixture) => {
   const listeners = async (channel: string) =>
     Number(((await fixture.gateway.command("PUBSUB", "NUMSUB", channel)) as string[])[1]);
 
@@ -28,7 +28,7 @@ onEveryEngine("one stream per client", (fixture) => {
     return waiting;
   };
 
-  it("twenty waits share one stream, and a client that does not wait opens none", async () => {
+  it("is shared by 20 concurrent waits, and isn't opened until a call has to wait", async () => {
     const { locks, network } = fixture.client();
     const names = Array.from({ length: 20 }, () => fixture.name());
     const holders = await Promise.all(names.map((name) => fixture.client().locks.acquire(name)));
@@ -44,7 +44,7 @@ onEveryEngine("one stream per client", (fixture) => {
     expect(subscriptions(network)).toHaveLength(1);
   });
 
-  it("the first request joins the queue, and the waiter polls after the stream has opened", async () => {
+  it("opens after the waiter joins the queue, and the waiter polls once it's open", async () => {
     const { name, holder } = await heldName(fixture);
     const { locks, network } = await fixture.warmClient();
     fixture.gateway.faults.inject({
@@ -65,7 +65,7 @@ onEveryEngine("one stream per client", (fixture) => {
     expect(network.requests).toHaveLength(5);
   });
 
-  it("a broken stream is reopened, and the waiter polls meanwhile", async () => {
+  it("is reopened after it breaks, and the waiter polls in the meantime", async () => {
     const { name, holder } = await heldName(fixture);
     const waiter = await listeningClient(fixture);
     const [waiting] = await enqueue(fixture, name, [() => waiter.locks.acquire(name)]);
@@ -88,7 +88,7 @@ onEveryEngine("one stream per client", (fixture) => {
     expect(scriptRequests(waiter.network)).toHaveLength(looked + 1);
   });
 
-  it("an idle stream is closed, also on the server, and the next wait opens another one", async () => {
+  it("is closed on the server when idle, and reopened for the next wait", async () => {
     const { locks, network } = fixture.client();
     await (await takeOver(locks)).release();
     await eventually(() => listeners(wakeUpAddress(network).channel), 0);
@@ -96,7 +96,7 @@ onEveryEngine("one stream per client", (fixture) => {
     expect(subscriptions(network)).toHaveLength(2);
   });
 
-  it("a client that holds a lock keeps its stream for the next wait", async () => {
+  it("stays open for the next wait while the client holds a lock", async () => {
     const { locks, network } = fixture.client();
     const lease = await takeOver(locks);
     await sleep(100);
@@ -105,14 +105,14 @@ onEveryEngine("one stream per client", (fixture) => {
     await lease.release();
   });
 
-  it("a wait that is longer than the idle time keeps its stream, and needs no further poll", async () => {
+  it("stays open during a wait longer than the idle timeout, with no extra polls", async () => {
     const { locks, network } = fixture.client();
     await takeOver(locks, 2400);
     expect(digestRequests(network).length).toBeLessThanOrEqual(3);
     expect(subscriptions(network)).toHaveLength(1);
   });
 
-  it("a client that holds a permit or read lease gets another one with one request and without a stream", async () => {
+  it("isn't opened to acquire a second free permit or read lease, which takes one request", async () => {
     const { locks, network } = await fixture.warmClient();
     for (const lock of [
       locks.semaphore(fixture.name(), { permits: 2 }),

@@ -4,8 +4,8 @@ import { restStore } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { enqueue, eventually, heldName, polling, restOptions, untilWaiting } from "./queue.ts";
 
-onEveryEngine("a temporary outage", (fixture) => {
-  it("does not end the wait of a client that has its place in the queue", async () => {
+onEveryEngine("waiting for a lock during a database outage", (fixture) => {
+  it("a queued waiter keeps waiting and acquires the lock after the outage", async () => {
     const { name, holder } = await heldName(fixture);
     const { locks, network } = polling(fixture);
     // Each request is retried for at most ttlMs, so this outage spans multiple requests.
@@ -18,7 +18,7 @@ onEveryEngine("a temporary outage", (fixture) => {
     expect((await waiting).fence).toBeGreaterThan(holder.fence);
   });
 
-  it("ends the wait as unavailable if it lasts until waitMs", async () => {
+  it("a waiter rejects with unavailable if the outage lasts until waitMs ends", async () => {
     const { name, holder } = await heldName(fixture);
     const { locks, network } = polling(fixture);
     const waiting = locks.acquire(name, { waitMs: 3000 }).catch((error) => error);
@@ -28,7 +28,7 @@ onEveryEngine("a temporary outage", (fixture) => {
     await holder.release();
   });
 
-  it("that ends within the claim window does not cost a notified waiter its turn", async () => {
+  it("a notified waiter keeps its turn if the outage ends within claimMs", async () => {
     const { name, holder } = await heldName(fixture);
     const { locks, network } = fixture.client();
     const cancel = new AbortController();
@@ -44,7 +44,7 @@ onEveryEngine("a temporary outage", (fixture) => {
     cancel.abort();
   });
 
-  it("is not flooded by the first waiter once the lease has ended", async () => {
+  it("the first waiter doesn't flood the failing database with requests after the lease expires", async () => {
     const { name } = await fixture.client().locks.acquire(fixture.name(), { ttlMs: 1000 });
     let isDown = false;
     let failed = 0;
@@ -65,7 +65,7 @@ onEveryEngine("a temporary outage", (fixture) => {
     isDown = false;
   });
 
-  it("ends a wait that has no place yet as unavailable", async () => {
+  it("a caller rejects with unavailable if the outage keeps it from joining the queue", async () => {
     const { locks, network } = polling(fixture);
     network.fail({ action: "status", status: 503, times: 1000 });
     await expect(locks.acquire(fixture.name(), { waitMs: 1500 })).rejects.toMatchObject({
@@ -73,7 +73,7 @@ onEveryEngine("a temporary outage", (fixture) => {
     });
   });
 
-  it("that loses the notification of a grant costs the waiter its place, but does not end its wait", async () => {
+  it("a waiter still acquires the lock if a poll's response arrives after claimMs", async () => {
     const { name, holder } = await heldName(fixture);
     const { events, locks, network } = polling(fixture);
     const waiting = locks.acquire(name, { waitMs: 20_000, claimMs: 400 });

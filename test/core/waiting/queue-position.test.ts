@@ -4,7 +4,7 @@ import { onEveryEngine } from "../../support/fixture.ts";
 import { eventually, heldName, readState } from "./queue.ts";
 
 onEveryEngine("onPlace", (f) => {
-  it("reports the place of a wait, and nothing if the lock is granted at once", async () => {
+  it("is called with 'taken' when the caller joins the queue, and isn't called if the lock is free", async () => {
     const { name, holder } = await heldName(f);
     const onPlace = vi.fn();
     await f.client().locks.acquire(f.name(), { onPlace });
@@ -16,7 +16,7 @@ onEveryEngine("onPlace", (f) => {
     expect(onPlace).toHaveBeenCalledOnce();
   });
 
-  it("reports when an aborted wait has left the queue, however late that is", async () => {
+  it("reports that an aborted waiter left the queue only after the server has removed it", async () => {
     const { name } = await heldName(f);
     const [taken, left, delivered] = [gate(), gate(), gate()];
     const stop = new AbortController();

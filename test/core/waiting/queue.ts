@@ -22,10 +22,10 @@ export function onEveryWay(
 ): void {
   const clients = { woken: (fixture: Fixture, options?: ClientOptions) => fixture.client(options), polling };
   describe.concurrent(title, () =>
-    onEveryEngine("on", (fixture) => {
+    onEveryEngine("backend", (fixture) => {
       for (const way of ["woken", "polling"] as const)
         describe(way, () => {
-          describe("in turn", { concurrent: false }, () => {
+          describe("run sequentially", { concurrent: false }, () => {
             tests(fixture, (options) => clients[way](fixture, options), way);
           });
         });

@@ -36,14 +36,14 @@ function sendTokenLate(redis: Redis): void {
   client.request = (given) => request({ ...given, headers: { ...client.headers } });
 }
 
-onEveryEngine("upstashStore with a read region", (fixture) => {
+onEveryEngine("upstashStore with a lagging read replica", (fixture) => {
   afterEach(() => void vi.unstubAllGlobals());
 
   test.each([
     ["a long lease", 30_000, () => {}],
-    ["a lease that is no longer than its reservation", 2000, () => {}],
+    ["a lease no longer than claimMs", 2000, () => {}],
     ["a client that sends the sync token late", 30_000, sendTokenLate],
-  ])("a holder reads what the holder before it wrote, with %s", async (_, ttlMs, prepare) => {
+  ])("a new holder reads the previous holder's write, with %s", async (_, ttlMs, prepare) => {
     addReadRegion();
     const name = fixture.name();
     const options = { url: fixture.gateway.url, token: TOKEN, enableAutoPipelining: false };

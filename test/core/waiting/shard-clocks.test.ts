@@ -4,7 +4,7 @@ import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 
 const HELD_UP_MS = 1200;
 
-onEveryEngine("a client whose names are on shards with different clocks", (f) => {
+onEveryEngine("a client whose locks are on shards with different clocks", (f) => {
   /** Delays notifications and puts the lock `elsewhere` on a server whose clock is 30 s behind. */
   function shards(elsewhere: string): Store {
     const store = restStore({ url: f.gateway.url, token: TOKEN });
@@ -23,7 +23,7 @@ onEveryEngine("a client whose names are on shards with different clocks", (f) =>
     };
   }
 
-  it("P1 counts a notified grant by the clock of its own shard", async () => {
+  it("P1 computes the expiry of a lease granted by notification from the clock of that lock's shard", async () => {
     const [name, elsewhere] = [f.name(), f.name()];
     const holder = f.client().locks;
     const lease = await holder.acquire(name);

@@ -3,11 +3,11 @@ import { expect, inject, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { enqueue, heldName, polling } from "./queue.ts";
 
-onEveryEngine("a waiter that polls for a lease shorter than its claim window", (fixture) => {
+onEveryEngine("a polling waiter whose ttlMs is shorter than claimMs", (fixture) => {
   // In real time, a busy machine may delay a poll.
   const ttlMs = inject("time") === "virtual" ? 400 : 2000;
 
-  it("finds its reservation before that ends", async () => {
+  it("polls often enough to claim the lock reserved for it before the reservation expires", async () => {
     const { name, holder } = await heldName(fixture);
     const { locks } = polling(fixture);
     const options = { ttlMs, claimMs: 60_000, waitMs: 60_000 };

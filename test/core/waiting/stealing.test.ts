@@ -3,8 +3,8 @@ import { LockLostError } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { enqueue, eventually, heldName, readState } from "./queue.ts";
 
-onEveryEngine("stealing", (f) => {
-  it("takes a busy name with a greater fencing token, and the holder finds its lease lost", async () => {
+onEveryEngine("acquire() with steal: true", (f) => {
+  it("takes a held lock with a higher fencing token, and the previous holder loses its lease", async () => {
     const { name, holder } = await heldName(f);
     const thief = await f.client().locks.acquire(name, { steal: true });
     expect(thief.fence).toBeGreaterThan(holder.fence);
@@ -14,7 +14,7 @@ onEveryEngine("stealing", (f) => {
     expect(await thief.release()).toBe("released");
   });
 
-  it("is one request for a free and for a busy name, with and without waitMs", async () => {
+  it("sends one request whether the lock is free or held", async () => {
     const name = f.name();
     const { locks, network } = await f.warmClient();
     await locks.acquire(name, { steal: true });
@@ -34,7 +34,7 @@ onEveryEngine("stealing", (f) => {
     expect(waiter.events.filter(({ type }) => type === "acquired")).toHaveLength(1);
   });
 
-  it("ends all leases of a shared lock, and grants the waiters that fit beside the new lease", async () => {
+  it("revokes all shared leases and admits waiters that fit in the remaining capacity", async () => {
     const name = f.name();
     // More readers than the lock record can hold.
     const { locks } = f.client();
@@ -55,7 +55,7 @@ onEveryEngine("stealing", (f) => {
     expect(await readState(f, both)).toMatchObject({ used: 2, waiting: 0 });
   });
 
-  it("takes a name that is locked by a lock delay", async () => {
+  it("takes a lock even during its lock delay", async () => {
     const name = f.name();
     await f.client().locks.acquire(name, { ttlMs: 500, lockDelayMs: 60_000 });
     await eventually(async () => (await readState(f, name)).held, false);
@@ -64,7 +64,7 @@ onEveryEngine("stealing", (f) => {
     expect(lease.remainingMs()).toBeGreaterThan(0);
   });
 
-  it("P3 a lost reply costs one retry, and steals only once", async () => {
+  it("P3 retries once after a lost reply, and a late duplicate request doesn't steal again", async () => {
     const name = f.name();
     const { locks, network } = await f.warmClient();
     network.fail({ action: "drop-reply" });

@@ -4,7 +4,7 @@ import { onRealEngine } from "../../support/fixture.ts";
 const messageOf = (wait: Promise<unknown>) => wait.then(String, (error) => error.message);
 
 onRealEngine("the error of a wait that times out", (f) => {
-  it("has the state at its own time, not at that of the last answer", async () => {
+  it("reports heldForMs and freeInMs as of the timeout, not as of the last response", async () => {
     const name = f.name();
     const began = performance.now();
     await f.client().locks.acquire(name, { ttlMs: 20_000 });
@@ -33,7 +33,7 @@ onRealEngine("the error of a wait that times out", (f) => {
     await Promise.all(ahead);
   });
 
-  it("mentions a lease of this client on the same name, but not one of another client", async () => {
+  it("says that this client holds the lock only if it does, and doesn't suggest reentrancy", async () => {
     const name = f.name();
     const { locks } = f.client();
     const own = await locks.request(name, () => messageOf(locks.acquire(name, { waitMs: 300 })));
@@ -45,7 +45,7 @@ onRealEngine("the error of a wait that times out", (f) => {
     expect(others).toMatch(/Wait longer \(waitMs\), or treat the lock as busy\./);
   });
 
-  it("advises a longer wait to callers that merely share a client", async () => {
+  it("suggests a longer waitMs if another call on the same client holds the lock", async () => {
     const name = f.name();
     const { locks } = f.client();
     await using _ = await locks.acquire(name);
@@ -53,7 +53,7 @@ onRealEngine("the error of a wait that times out", (f) => {
     expect(message).toContain("Another call of this client holds it. Wait longer (waitMs)");
   });
 
-  it("mentions such a lease for every kind of lock, and for several names", async () => {
+  it("says that this client holds the lock for semaphores, read/write locks, and acquireAll", async () => {
     const [name, other] = [f.name(), f.name()];
     const { locks } = f.client();
     const pool = locks.semaphore(f.name(), { permits: 1 });
@@ -69,7 +69,7 @@ onRealEngine("the error of a wait that times out", (f) => {
     expect(await messageOf(locks.acquireAll([name, other], { waitMs: 300 }))).toMatch(/this client holds it/);
   });
 
-  it("mentions the unit after a very short wait for a busy name", async () => {
+  it("points out that waitMs is in milliseconds if waitMs is very small but not 0", async () => {
     const name = f.name();
     await using _ = await f.client().locks.acquire(name);
     const { locks } = await f.warmClient();
@@ -78,7 +78,7 @@ onRealEngine("the error of a wait that times out", (f) => {
     for (const waitMs of [0, 300]) expect(await after(waitMs)).not.toMatch(/milliseconds/);
   });
 
-  it("mentions the unit if there was no time for an answer", async () => {
+  it("points out that durations are in milliseconds if ttlMs is too short to get a response", async () => {
     const fetch = () => new Promise<never>(() => {});
     const { locks } = f.client({ fetch });
     const seconds = await locks.acquire(f.name(), { ttlMs: 30 }).catch((error) => error);

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { enqueue, heldName, onEveryWay, readState, untilWaiting } from "./queue.ts";
 
-onEveryWay("barging", (fixture, client) => {
+onEveryWay("skipping the queue with fair: false", (fixture, client) => {
   const permits = { permits: 2 };
 
   it("fair: false takes free permits ahead of the queue, and the default does not", async () => {
@@ -18,7 +18,7 @@ onEveryWay("barging", (fixture, client) => {
     expect((await heavy).fence).toBeGreaterThan(barger.fence);
   });
 
-  it("fair: false lets a reader pass a waiting writer", async () => {
+  it("fair: false lets a reader acquire ahead of a waiting writer", async () => {
     const name = fixture.name();
     const reader = await client().locks.readWrite(name).read.acquire();
     const [writer] = await enqueue(fixture, name, [() => client().locks.readWrite(name).write.acquire()]);
@@ -27,7 +27,7 @@ onEveryWay("barging", (fixture, client) => {
     await (await writer).release();
   });
 
-  it("fair: false waits in the queue if the name is busy", async () => {
+  it("fair: false still waits in the queue if the lock is held", async () => {
     const { name, holder } = await heldName(fixture);
     const waiting = client().locks.acquire(name, { fair: false });
     await untilWaiting(fixture, name, 1);

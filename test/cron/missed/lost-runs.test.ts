@@ -81,11 +81,11 @@ function createJob(store: Store, job: string) {
   return { deliver, play, look, waitUntil, reports, delayed };
 }
 
-onEveryEngine("lost runs", (f) => {
+onEveryEngine("reporting missed cron runs", (f) => {
   describe.each([
-    ["times", () => ({})],
-    ["ids", (n: number) => ({ occurrence: `message-${n}` })],
-  ])("an outage just after the start of a run, with %s", (_, optionsOf) => {
+    ["timestamps", () => ({})],
+    ["message IDs", (n: number) => ({ occurrence: `message-${n}` })],
+  ])("onMissed when an outage begins just after a run starts, with %s as occurrences", (_, optionsOf) => {
     async function playOutage(outageMs: number, next = 2) {
       let isArmed = false;
       let downUntil = 0;
@@ -102,11 +102,11 @@ onEveryEngine("lost runs", (f) => {
       return job.reports;
     }
 
-    it("loses none of more times than one script reads", async () => {
+    it("reports all 60 missed times, even though reading them takes several requests", async () => {
       expect(String(await playOutage(4000, 61)).match(/never/g)).toHaveLength(60);
     });
 
-    it.each([1000, 19_000])("only delays the report if it lasts %i ms", async (outageMs) => {
+    it.each([1000, 19_000])("still reports the missed time if the outage lasts %i ms", async (outageMs) => {
       expect(await playOutage(outageMs)).toEqual(["1 never"]);
     });
   });
@@ -118,9 +118,9 @@ onEveryEngine("lost runs", (f) => {
     const newJob = () => createJob(createStore(), f.name());
 
     describe.each([
-      ["times", () => ({})],
-      ["ids", (n: number) => ({ occurrence: `message-${n}` })],
-    ])("onMissed of runs with %s", (_, optionsOf) => {
+      ["timestamps", () => ({})],
+      ["message IDs", (n: number) => ({ occurrence: `message-${n}` })],
+    ])("onMissed with %s as occurrences", (_, optionsOf) => {
       it.each([
         ["runs slow runs runs", ["1 never"]],
         ["runs none slow runs", ["1 never, 2 never"]],
@@ -135,7 +135,7 @@ onEveryEngine("lost runs", (f) => {
         ["slow slow runs runs", ["0 never, 1 never"]],
         ["slow cut runs", ["0 never, 1 abandoned"]],
         ["runs none fails slow runs", ["1 never", "2 failed, 3 never"]],
-      ])("reports after: %s", async (fates, reports) => {
+      ])("reports each failed, abandoned, or never-run time once for the delivery sequence '%s'", async (fates, reports) => {
         expect(await newJob().play(fates, optionsOf)).toEqual(reports);
       });
 
@@ -143,7 +143,7 @@ onEveryEngine("lost runs", (f) => {
         ["cut runs", ["121 abandoned"]],
         ["cut none runs", ["121 abandoned", "122 never"]],
         ["cut none cut runs", ["121 abandoned", "123 abandoned"]],
-      ])("keeps the newest failures in a full report, after a long pause and: %s", async (fates, newest) => {
+      ])("keeps the newest failures within the 100-entry limit after 120 missed times and then '%s'", async (fates, newest) => {
         const reports = await newJob().play(`runs ${"none ".repeat(120)}${fates}`, optionsOf);
         const times = reports.flatMap((report) => report.split(", "));
         expect(times).toHaveLength(100);
@@ -152,18 +152,18 @@ onEveryEngine("lost runs", (f) => {
       });
     });
 
-    it("onMissed reports no time from before a change of the schedule", async () => {
+    it("onMissed doesn't report times from before the schedule changed", async () => {
       const optionsOf = (n: number) => (n === 0 ? { schedule: "0 * * * *" } : {});
       expect(await newJob().play("runs none none slow runs", optionsOf)).toEqual(["3 never"]);
     });
 
-    it("onMissed reports a withdrawn start whose record has expired", async () => {
+    it("onMissed reports a run whose start was rolled back, even after its record expires", async () => {
       const brief = () => ({ keepForMs: MINUTE_MS, lockAtMostForMs: MINUTE_MS });
       expect(await newJob().play("runs none slow runs", brief)).toEqual(["1 never, 2 never"]);
     });
 
     it.each(["oldest", "newest"])(
-      "onMissed reports all if withdrawals come late and twice, the %s first",
+      "onMissed reports every missed time if start rollbacks arrive late and twice, %s first",
       async (order) => {
         const { play, deliver, delayed, reports } = newJob();
         await play("runs none cut cut");
@@ -177,7 +177,7 @@ onEveryEngine("lost runs", (f) => {
     it.each([
       [2, "1 never, 3 never"],
       [3, "1 never, 2 never"],
-    ])("onMissed reports the others if time %i is caught up after a withdrawal", async (n, report) => {
+    ])("onMissed reports the remaining missed times if occurrence %i runs late after a rolled-back start", async (n, report) => {
       const { play, deliver, reports } = newJob();
       await play("runs none none slow");
       await deliver(n, "runs");
@@ -186,7 +186,7 @@ onEveryEngine("lost runs", (f) => {
     });
 
     it.each([1, 2, 3])(
-      "catching up time %i of four leaves the others missed, and the job overdue",
+      "running missed occurrence %i of 4 late leaves the other three missed and the job overdue",
       async (n) => {
         const { deliver, waitUntil, look } = newJob();
         await deliver(0, "runs");
@@ -197,7 +197,7 @@ onEveryEngine("lost runs", (f) => {
       },
     );
 
-    it("after catching up the newest time, the next one is missed within an interval", async () => {
+    it("after a late run of the newest occurrence, the next one counts as missed within one interval", async () => {
       const { deliver, waitUntil, look } = newJob();
       await deliver(0, "runs");
       await waitUntil(2.9);
@@ -206,7 +206,7 @@ onEveryEngine("lost runs", (f) => {
       expect(await look()).toEqual({ missed: [1, 3], gaps: [1, 3], overdue: true });
     });
 
-    it("catching up the last time before a pause of the schedule hides none before it", async () => {
+    it("a late run of the last occurrence before a gap in the schedule doesn't hide earlier missed times", async () => {
       const { deliver, waitUntil, look } = newJob();
       const schedule = "0,10,20 * * * *";
       await deliver(0, "runs", { schedule });
@@ -215,7 +215,7 @@ onEveryEngine("lost runs", (f) => {
       expect(await look()).toMatchObject({ missed: [1], gaps: [1] });
     });
 
-    it("a scheduler that is late by less than an interval may be twice as late", async () => {
+    it("after a run starts 4 minutes late, the next one can be about twice as late before it's missed", async () => {
       const { deliver, waitUntil, look } = newJob();
       await waitUntil(0.4);
       await deliver(0, "runs");

@@ -8,7 +8,7 @@ const CRON_SECRET = "0123456789abcdef";
 const EVERY_MINUTE = "* * * * *";
 const RUN_MS = 200_000;
 
-onEveryEngine("a job that is slower than its schedule", (f) => {
+onEveryEngine("a cron job that runs longer than its schedule's interval", (f) => {
   const env = () => ({ UPSTASH_REDIS_REST_URL: f.gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN, CRON_SECRET });
   beforeEach(() => void vi.spyOn(console, "info").mockImplementation(() => {}));
   afterEach(() => void vi.restoreAllMocks());
@@ -43,11 +43,11 @@ onEveryEngine("a job that is slower than its schedule", (f) => {
     return Promise.all(endings);
   }
 
-  it.each(["Vercel", "Cloudflare"] as const)("builds no backlog on %s", async (platform) => {
+  it.each(["Vercel", "Cloudflare"] as const)("doesn't build a backlog on %s, because a waiting delivery gives up when the next one is due", async (platform) => {
     expect(await deliverFourMinutes(platform)).toEqual(["done", "gave way at 2", "gave way at 3", "done"]);
   });
 
-  it("runs every time if waitMs allows it", async () => {
+  it("runs every delivery if waitMs is long enough", async () => {
     expect(await deliverFourMinutes("Vercel", { waitMs: 10 * MINUTE_MS })).toEqual(Array(4).fill("done"));
   });
 });

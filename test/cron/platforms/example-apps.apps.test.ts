@@ -22,7 +22,7 @@ import { BODY, KEYS, type MessageOptions, message } from "./qstash/message.ts";
 
 // Runs each cron job in examples/ on its platform, as shown in docs/guides/cron/.
 
-describe("a cron job", { timeout: 60_000 }, () => {
+describe("the example cron jobs", { timeout: 60_000 }, () => {
   const stack = new AsyncDisposableStack();
   let gateway: Gateway;
   let env: Record<string, string>;
@@ -89,7 +89,7 @@ describe("a cron job", { timeout: 60_000 }, () => {
     expect(reports.toSorted()).toEqual([...new Set(reports)].sort());
   }
 
-  it("of a Cloudflare Worker runs once, although two copies are triggered at once and one again later", async () => {
+  it("the Cloudflare Worker runs each occurrence once across two instances, and reruns a failed one", async () => {
     const modules = new Map([["index.js", await bundleApp(example("cloudflare-worker/src/scheduled.ts"))]]);
     const compatibility = await deployedCompatibility(pathToFileURL(`${example("cloudflare-worker")}/`));
     const copy = () => startWorkerd({ name: "reports", modules, compatibility, env, schedulable: true });
@@ -116,7 +116,7 @@ describe("a cron job", { timeout: 60_000 }, () => {
     expect(await cron().look("report", next)).toMatchObject({ state: "succeeded", attempt: 2 });
   });
 
-  it("of a Next.js route runs once, for requests with the secret", async () => {
+  it("the Next.js route requires CRON_SECRET and runs once for concurrent requests", async () => {
     const CRON_SECRET = "0123456789abcdef";
     const app = await startApp("next", "next", ["start", "-H", "127.0.0.1"], { ...env, CRON_SECRET });
     const hour = distantHour();
@@ -147,7 +147,7 @@ describe("a cron job", { timeout: 60_000 }, () => {
     }
   });
 
-  it("of Deno.cron runs once a minute, although two processes trigger it twice", async () => {
+  it("the Deno.cron job runs once per minute when two processes trigger it repeatedly", async () => {
     const job = await bundle("deno-deploy/cron.ts");
     // Deno's schedules fire at most once a minute, so stub `Deno.cron` and call the handler directly.
     const main = await write(
@@ -173,7 +173,7 @@ describe("a cron job", { timeout: 60_000 }, () => {
     expect([1, 2]).toContain(distinct());
   });
 
-  describe("of QStash", () => {
+  describe("the QStash job", () => {
     /** Sends duplicates, forgeries, and a message that fails at first. Two messages succeed. */
     async function deliverMessages(url: string): Promise<void> {
       const deliver = async (id: string, options: MessageOptions = {}) =>
@@ -209,7 +209,7 @@ describe("a cron job", { timeout: 60_000 }, () => {
     });
   });
 
-  it("of EventBridge runs once per scheduled time, in functions that are frozen after each event", async () => {
+  it("the EventBridge job runs once per scheduled time in Lambda instances that freeze between events", async () => {
     const file = await bundle("aws-lambda/src/on-schedule.ts");
     const { invoke, stop } = lambdaFunction(file, env);
     stack.defer(stop);
@@ -222,7 +222,7 @@ describe("a cron job", { timeout: 60_000 }, () => {
     expect((await cron().history("report")).map(({ host }) => host)).toContain("lambda");
   });
 
-  it.each(["node-cron", "croner"])("of %s runs once a second in two processes", async (scheduler) => {
+  it.each(["node-cron", "croner"])("the %s job runs each one-second occurrence once across two processes, without overlap", async (scheduler) => {
     const file = await bundle(`schedulers/src/${scheduler}.ts`);
     const children = [0, 1].map(() => start(process.execPath, [file]));
     await vi.waitFor(() => expect(distinct()).toBeGreaterThanOrEqual(4), { timeout: 20_000, interval: 50 });

@@ -37,7 +37,7 @@ function namedRequest(name: string): Request {
   });
 }
 
-onEveryEngine("one call", (f) => {
+onEveryEngine("cron platform handlers", (f) => {
   const variables = () => ({ UPSTASH_REDIS_REST_URL: f.gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN });
   const logged: string[] = [];
   beforeEach(() => {
@@ -53,7 +53,7 @@ onEveryEngine("one call", (f) => {
   describe("cloudflareCron", () => {
     const trigger = (cron: string, scheduledTime = Date.now()) => ({ cron, scheduledTime });
 
-    it("runs once for deliveries in one minute, and logs the duplicate", async () => {
+    it("runs once for two deliveries in the same minute, and logs the duplicate", async () => {
       const at = tomorrowAtSix();
       await goTo(at + 55_000);
       const fn = vi.fn();
@@ -65,8 +65,8 @@ onEveryEngine("one call", (f) => {
     });
 
     it.each([
-      ["also with duplicates", 500, [FULL, SMALL, SMALL, FULL]],
-      ["also if each takes seven minutes", 7 * MINUTE_MS, [FULL, SMALL]],
+      ["even with duplicates", 500, [FULL, SMALL, SMALL, FULL]],
+      ["even if each run takes seven minutes", 7 * MINUTE_MS, [FULL, SMALL]],
     ])("runs once for each of two triggers that fire together, %s", async (_, runMs, crons) => {
       await goTo(tomorrowAtSix());
       const fired: unknown[] = [];
@@ -78,7 +78,7 @@ onEveryEngine("one call", (f) => {
       expect(fired.sort()).toEqual([SMALL, FULL]);
     });
 
-    it("runs the second of two triggers, though the time of the first was run again by hand", async () => {
+    it("runs a second trigger for the same time even after the first trigger's run was forced again", async () => {
       const [job, at] = [f.name(), tomorrowAtSix()];
       await goTo(at);
       const fn = vi.fn();
@@ -93,7 +93,7 @@ onEveryEngine("one call", (f) => {
       [{}, 1],
       [{ attempts: 2 }, 2],
       [{ backoff: { firstMs: 10 } }, 3],
-    ])("with %j tries %i times, and then rejects with the error", async (options, tries) => {
+    ])("with %j, runs a failing job %i time(s) and then rejects with its error", async (options, tries) => {
       const fn = vi.fn(fails("down"));
       await expect(cloudflareCron(f.name(), fn, options)(trigger(""), variables(), ctx)).rejects.toThrow(
         "down",
@@ -101,7 +101,7 @@ onEveryEngine("one call", (f) => {
       expect(fn).toHaveBeenCalledTimes(tries);
     });
 
-    it("keeps the platform's default for an option that is undefined", async () => {
+    it("uses the platform's default for an option that is set to undefined", async () => {
       const fn = vi.fn(fails("down"));
       const scheduled = cloudflareCron(f.name(), fn, { attempts: 3, backoff: undefined } as never);
       await expect(scheduled(trigger(""), variables(), ctx)).rejects.toThrow("down");
@@ -115,7 +115,7 @@ onEveryEngine("one call", (f) => {
       [58_000, 14 * MINUTE_MS - 10_000, "* * * * *", {}, 43],
       [7 * MINUTE_MS, 7 * MINUTE_MS, "* * * * *", { waitMs: 7.5 * MINUTE_MS }, 42],
     ])(
-      "stays within the 50 subrequests of the free plan if it waits for %i ms and runs for %i with %s",
+      "stays within the free plan's 50 subrequests if it waits %i ms and runs %i ms on schedule %s",
       async (waitMs, runMs, cron, wait, most) => {
         await goTo(tomorrowAtSix());
         const job = f.name();
@@ -129,7 +129,7 @@ onEveryEngine("one call", (f) => {
       },
     );
 
-    it("refuses an unknown option at once, and a missing database at the first delivery", async () => {
+    it("throws immediately on an unknown option, and rejects on delivery if no database is configured", async () => {
       expect(() => cloudflareCron("report", () => {}, { retries: 3 } as never)).toThrow(
         /cloudflareCron option/,
       );
@@ -145,19 +145,19 @@ onEveryEngine("one call", (f) => {
         vi.stubEnv(name, value);
     });
 
-    it("refuses everybody without CRON_SECRET, and logs why", async () => {
+    it("responds with 401 and logs why if CRON_SECRET isn't set", async () => {
       vi.stubEnv("CRON_SECRET", "");
       expect((await vercelCron(f.name(), () => expect.unreachable())(vercelRequest(FULL))).status).toBe(401);
       expect(logged).toEqual([expect.stringContaining("CRON_SECRET isn't set")]);
     });
 
-    it("answers a failure with 500, and logs its error", async () => {
+    it("responds with 500 and logs the error if the job fails", async () => {
       const answer = await vercelCron(f.name(), fails("no rows"))(vercelRequest(FULL));
       expect([answer.status, logged]).toEqual([500, [expect.stringContaining("no rows")]]);
     });
 
     it.each([0, 50_000])(
-      "aborts the signal before Vercel ends a function that waited %i ms",
+      "aborts the job's signal just before Vercel's 5-minute limit, after waiting %i ms for the lock",
       async (waitMs) => {
         const job = f.name();
         const { cron } = cronClient(f);
@@ -176,14 +176,14 @@ onEveryEngine("one call", (f) => {
       },
     );
 
-    it("lets a function run for longer if lockAtMostForMs allows it", async () => {
+    it("lets a job run longer than 5 minutes if lockAtMostForMs allows it", async () => {
       const fn = ({ signal }: { signal: AbortSignal }) =>
         work(6 * MINUTE_MS).then(() => signal.throwIfAborted());
       const route = vercelCron(f.name(), fn, { lockAtMostForMs: 10 * MINUTE_MS });
       expect((await route(vercelRequest(FULL))).status).toBe(200);
     });
 
-    it("runs a request by hand after a success, once", async () => {
+    it("runs once for two manual requests after the scheduled run has succeeded", async () => {
       await goTo(tomorrowAtSix());
       const fn = vi.fn();
       const route = vercelCron(f.name(), fn, { onMissed: () => {} });
@@ -195,7 +195,7 @@ onEveryEngine("one call", (f) => {
     it.each([
       [FULL, 55],
       ["0 6,18 * * *", 14],
-    ])("after a request by hand, a start of %s may still be %i minutes late", async (schedule, minutes) => {
+    ])("after a manual run, still lets schedule %s be %i minutes late before reporting it as missed", async (schedule, minutes) => {
       const [job, six] = [f.name(), tomorrowAtSix()];
       const route = vercelCron(job, () => {}, { schedule });
       const state = async () => (await cronClient(f).cron.status({ prefix: job })).jobs[0]?.state;
@@ -209,7 +209,7 @@ onEveryEngine("one call", (f) => {
       expect(await state()).toBe("missed");
     });
 
-    it("runs a daily job that the free plan starts in its hour, but before its minute", async () => {
+    it("runs a daily job each day even if Vercel's free plan triggers it earlier in the scheduled hour", async () => {
       const [six, ran] = [tomorrowAtSix(), [] as unknown[]];
       const route = vercelCron(f.name(), ({ scheduledAt }) => void ran.push(scheduledAt?.getTime()));
       const startMinutes = [50, 0, 44, 59];
@@ -223,7 +223,7 @@ onEveryEngine("one call", (f) => {
     it.each([
       ["*/2 * * * *", "early", 2 * MINUTE_MS],
       ["* * * * *", "in the last second of its minute", MINUTE_MS],
-    ])("runs each start of %s, also one that comes %s", async (schedule, _, intervalMs) => {
+    ])("assigns each delivery of %s to its own scheduled time, even if it arrives %s", async (schedule, _, intervalMs) => {
       const at = tomorrowAtSix();
       const fn = vi.fn();
       const route = vercelCron(f.name(), fn);
@@ -247,7 +247,7 @@ onEveryEngine("one call", (f) => {
       expect(fn).toHaveBeenCalledTimes(paths.length);
     });
 
-    it("runs once for each named schedule of the same time", async () => {
+    it("runs once for each named schedule that fires at the same time", async () => {
       await goTo(tomorrowAtSix());
       const fn = vi.fn();
       const route = vercelCron(f.name(), fn);
@@ -255,7 +255,7 @@ onEveryEngine("one call", (f) => {
       expect(fn).toHaveBeenCalledTimes(2);
     });
 
-    it("shows a named schedule that has stopped as missed", async () => {
+    it("reports a named schedule as missed if it stops firing", async () => {
       await goTo(tomorrowAtSix());
       const job = f.name();
       await vercelCron(job, () => {})(namedRequest("full"));
@@ -263,7 +263,7 @@ onEveryEngine("one call", (f) => {
       expect((await cronClient(f).cron.status({ prefix: job })).jobs).toMatchObject([{ state: "missed" }]);
     });
 
-    it("does not let a preview take the run of production", async () => {
+    it("runs separately in preview and production deployments", async () => {
       const fn = vi.fn();
       const route = vercelCron(f.name(), fn);
       for (const environment of ["preview", "production"]) {
@@ -273,7 +273,7 @@ onEveryEngine("one call", (f) => {
       expect(fn).toHaveBeenCalledTimes(2);
     });
 
-    it("does not read the expression of a schedule in another zone as UTC", async () => {
+    it("doesn't record a named schedule's non-UTC cron expression unless timeZone is set", async () => {
       const [job, at] = [f.name(), tomorrowAtSix() + 5 * HOUR_MS];
       await goTo(at);
       const named = {
@@ -291,7 +291,7 @@ onEveryEngine("one call", (f) => {
   });
 
   it.each([{}, { schedule: FULL }])(
-    "fromVercel with %j runs each firing of a route with two schedules once",
+    "fromVercel with %j runs each delivery once and skips duplicates on a route with two schedules",
     async (more) => {
       const [job, at] = [f.name(), tomorrowAtSix()];
       const { cron } = cronClient(f);

@@ -33,7 +33,7 @@ class Controller {
   }
 }
 
-onEveryEngine("an existing Worker", (f) => {
+onEveryEngine("cloudflareCron wrapping an existing scheduled handler", (f) => {
   const env = () => ({ UPSTASH_REDIS_REST_URL: f.gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN });
   const fire = (scheduled: ReturnType<typeof cloudflareCron>, cron = MINUTELY) =>
     scheduled(new Controller(cron), env(), { waitUntil: () => {} });
@@ -41,7 +41,7 @@ onEveryEngine("an existing Worker", (f) => {
   beforeEach(() => void vi.spyOn(console, "info").mockImplementation(() => {}));
   afterEach(() => void vi.restoreAllMocks());
 
-  it("gets its controller, its env and its ctx", async () => {
+  it("passes a working controller, env, and ctx to the handler", async () => {
     class Context {
       readonly #props = { tenant: "a" };
       waitUntil() {}
@@ -61,7 +61,7 @@ onEveryEngine("an existing Worker", (f) => {
   });
 
   it.each(["one job", "several jobs"])(
-    "reaches the Worker's other methods through this, as %s",
+    "preserves `this` so that the handler can call the Worker's other methods (%s)",
     async (form) => {
       async function run(this: { sync(): void }) {
         this.sync();
@@ -77,12 +77,12 @@ onEveryEngine("an existing Worker", (f) => {
     },
   );
 
-  it("rejects with the very error that its handler has logged and thrown again", async () => {
+  it("rejects with the same error object that the handler threw", async () => {
     const error = new RangeError("the feed answered 404");
     await expect(fire(cloudflareCron(f.name(), () => Promise.reject(error)))).rejects.toBe(error);
   });
 
-  it("may log its controller as JSON, which leaves out the lease and its secret owner token", async () => {
+  it("passes a controller that serializes to JSON without the lease's owner token", async () => {
     let logged = "";
     const scheduled = cloudflareCron(f.name(), (controller) => {
       logged = JSON.stringify(controller);
@@ -92,7 +92,7 @@ onEveryEngine("an existing Worker", (f) => {
     expect(logged).not.toContain("owner");
   });
 
-  it("tells a route or a test that calls it without Cloudflare's arguments what to do", async () => {
+  it("suggests calling the unwrapped function if it's called without Cloudflare's arguments", async () => {
     const run = () => expect.unreachable();
     const forms = [
       cloudflareCron(f.name(), run),
@@ -110,13 +110,13 @@ onEveryEngine("an existing Worker", (f) => {
         );
   });
 
-  it("finds the database in the option env, and still passes the Worker's to the function", async () => {
+  it("reads database settings from the env option but passes the Worker's own env to the handler", async () => {
     const fn = vi.fn();
     await cloudflareCron(f.name(), fn, { env: env() })(new Controller(MINUTELY), "own", { waitUntil() {} });
     expect(fn.mock.calls[0]?.[1]).toBe("own");
   });
 
-  it("has failed if work of waitUntil fails, also work that such work has passed on", async () => {
+  it("fails the run if a waitUntil promise rejects, even one registered by another waitUntil task", async () => {
     const job = f.name();
     const purge = vi.fn(() => work(200).then(fails("the table is locked")));
     const scheduled = cloudflareCron(job, (_controller, _env, { waitUntil }) => {
@@ -129,7 +129,7 @@ onEveryEngine("an existing Worker", (f) => {
     expect(purge).toHaveBeenCalledTimes(2);
   });
 
-  it("holds its lock until all work of waitUntil has ended, also after the handler has thrown", async () => {
+  it("holds the lock until all waitUntil promises settle, even if the handler throws", async () => {
     const steps: string[] = [];
     const scheduled = cloudflareCron(f.name(), (_controller, _env, ctx: CloudflareContext) => {
       steps.push("began");
@@ -140,7 +140,7 @@ onEveryEngine("an existing Worker", (f) => {
     expect(steps).toEqual(["began", "ended", "began", "ended"]);
   });
 
-  it("has failed if it returns the 500 of its own route", async () => {
+  it("fails the run if the handler returns a 500 Response", async () => {
     const job = f.name();
     await expect(fire(cloudflareCron(job, () => new Response(null, { status: 500 })))).rejects.toThrow("500");
     expect(await stateOf(job)).toBe("failed");
@@ -152,7 +152,7 @@ onEveryEngine("an existing Worker", (f) => {
     // This lease spans a whole minute, so that minute's delivery gives up when the next is due.
     [4 * MINUTE_MS - 1000, 1],
   ])(
-    "that crashes after %i ms loses %i later runs of a job for every minute, and logs why it waits",
+    "after a crash %i ms into a run, misses %i later runs of an every-minute job and logs why it waits",
     async (crashMs, lost) => {
       const job = f.name();
       let hasCrashed = false;
@@ -186,12 +186,12 @@ onEveryEngine("an existing Worker", (f) => {
     },
   );
 
-  it("may choose a short ttlMs", async () => {
+  it("accepts a ttlMs of 10 seconds", async () => {
     await expect(fire(cloudflareCron(f.name(), () => {}, { ttlMs: 10_000 }))).resolves.toBeUndefined();
   });
 
   describe("with several jobs", () => {
-    it("runs a quick job beside a slow one, and keeps the failure of each", async () => {
+    it("runs a quick job while a slow one is running, and records their outcomes separately", async () => {
       const [sync, report] = [f.name(), f.name()];
       const quick = vi.fn();
       const scheduled = cloudflareCron({
@@ -209,7 +209,7 @@ onEveryEngine("an existing Worker", (f) => {
       expect([await stateOf(sync), await stateOf(report)]).toEqual(["succeeded", "failed"]);
     });
 
-    it("may keep one function that switches on the trigger, also for triggers that fire together", async () => {
+    it("runs a shared handler once per cron expression when two triggers fire together", async () => {
       const [hourly, twiceDaily] = ["0 * * * *", "0 */12 * * *"];
       const seen: string[] = [];
       const run = async ({ cron }: { cron: string }) => void seen.push(cron);
@@ -222,7 +222,7 @@ onEveryEngine("an existing Worker", (f) => {
       expect(seen.sort()).toEqual([hourly, twiceDaily]);
     });
 
-    it("runs all jobs of a trigger, each with its options, and repeats only those that failed", async () => {
+    it("runs all jobs for a trigger, each with its own options, and retries only those that failed", async () => {
       const [good, bad, worse] = [vi.fn(), vi.fn(fails("bad")), vi.fn(fails("worse"))];
       const jobs = {
         [f.name()]: { schedule: NIGHTLY, run: bad },
@@ -237,7 +237,7 @@ onEveryEngine("an existing Worker", (f) => {
       expect([good, bad, worse].map(({ mock }) => mock.calls.length)).toEqual([1, 2, 3]);
     });
 
-    it("refuses a trigger that no job has, and a job without a trigger", async () => {
+    it("rejects a trigger that matches no job, and throws if a job has no schedule", async () => {
       const scheduled = cloudflareCron({ report: { schedule: NIGHTLY, run: () => expect.unreachable() } });
       await expect(fire(scheduled)).rejects.toThrow(
         /no cloudflareCron job matches the trigger .* report uses "0 0/,

@@ -12,7 +12,7 @@ const ctx = { waitUntil() {} };
 const storeOf = (_controller: unknown, env: Env) => env.STORE;
 
 it.each([
-  ["one job", (run: () => void, store = storeOf) => cloudflareCron("report", run, { store })],
+  ["a single job", (run: () => void, store = storeOf) => cloudflareCron("report", run, { store })],
   [
     "all jobs",
     (run: () => void, store = storeOf) =>
@@ -23,7 +23,7 @@ it.each([
     (run: () => void, store = storeOf) =>
       cloudflareCron({ report: { schedule: trigger.cron, run, store } }, { store: memoryStore() }),
   ],
-])("the store of %s may be a function, which gets the arguments of each trigger", async (_, create) => {
+])("cloudflareCron calls the store function for %s with each trigger's arguments", async (_, create) => {
   const logged = vi.spyOn(console, "info").mockImplementation(() => {});
   onTestFinished(() => logged.mockRestore());
   const [run, store] = [vi.fn(), vi.fn(storeOf)];
@@ -39,7 +39,7 @@ it.each([
   expect(run).toHaveBeenCalledTimes(2);
 });
 
-it("a function that returns no store is refused, and the variables do not take its place", async () => {
+it("cloudflareCron rejects instead of using environment variables if the store function returns nothing", async () => {
   const run = vi.fn();
   const variables = { UPSTASH_REDIS_REST_URL: "http://127.0.0.1:1", UPSTASH_REDIS_REST_TOKEN: "token" };
   const scheduled = cloudflareCron("report", run, { store: storeOf });

@@ -31,7 +31,7 @@ it.each([
     ...["rate(5 minutes)", "0 2 * * *", "cron(0 2 1 JAN ? 2026-2030)", "daily-9am", "0900", "09:00+09:00"],
     ...["0900-1700", "T02:00:00Z", "v1", "nightlyReport0900", "arn:aws:iam::123456789012:root"],
   ].map((time) => [time, ARN, `"${time}", isn't a timestamp`]),
-])("runs every invocation and says why if the time is %j and the ARN is %s", async (time, arn, advice) => {
+])("withEventBridge warns and deduplicates only by request ID if the event time is %j and the ARN is %s", async (time, arn, advice) => {
   expect(await deliver(time, arn, ["a", "b", "c", "a"])).toEqual(["by hand a", "by hand b", "by hand c"]);
   expect(console.warn).toHaveBeenCalledWith(expect.stringContaining(advice));
   expect(() => fromEventBridge({ time, resources: [arn] })).toThrow(advice);
@@ -54,14 +54,14 @@ it.each([
   "d32c5kddcf5bb8c3",
   "dkcfkddcf5bbacce",
   "run 3f2b8c1e-9d4a-4e7b-a1c6-5e8f0b2d7a94",
-])("skips duplicates and warns if the time is the ID %j", async (time) => {
+])("withEventBridge warns and skips duplicates if the event time is the ID-like string %j", async (time) => {
   expect(await deliver(time, ARN, ["a", "b", "c"])).toEqual([time]);
   expect(console.warn).toHaveBeenCalledWith(expect.stringContaining("skipped as duplicates"));
   expect(fromEventBridge({ time, resources: [ARN] }).occurrence).toBe(time);
 });
 
 it.each(["2026-01-01T02:00:00Z", "20260101T020000Z", "Thu, 01 Jan 2026 02:00:00 GMT"])(
-  "skips duplicates without a warning if the time is %j",
+  "withEventBridge skips duplicates without a warning if the event time is %j",
   async (time) => {
     expect(await deliver(time, ARN, ["a", "b", "c"])).toEqual(["2026-01-01T02:00:00.000Z"]);
     expect(console.warn).not.toHaveBeenCalled();

@@ -7,7 +7,7 @@ import { contextFor, invoke, RULE } from "./invocation.ts";
 
 const EXAMPLE = "../../../../examples/aws-lambda/src/on-schedule.ts";
 
-it("the example stops waiting for a slow run when its next run is due", async () => {
+it("the AWS Lambda example stops waiting for a slow run when the next run is due", async () => {
   onTestFinished(() => void vi.useRealTimers().unstubAllGlobals().restoreAllMocks());
   vi.doMock("holdfast/cron/platforms", () => ({
     withEventBridge: (job: string, work: never, options?: object) =>

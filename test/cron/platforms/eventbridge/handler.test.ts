@@ -34,7 +34,7 @@ onEveryEngine("withEventBridge", (f) => {
     resources: [arn],
   });
 
-  it("passes on the arguments and the result, which a duplicate gets too", async () => {
+  it("passes the event and context to the handler and returns its result, also for a duplicate", async () => {
     const [payload, context] = [event(), contextFor(30_000)];
     const work = vi.fn(async (_event: unknown, _context: Context) => ({ sent: 3 }));
     const handler = withEventBridge("report", work);
@@ -46,7 +46,7 @@ onEveryEngine("withEventBridge", (f) => {
     expect((await createCron().status()).jobs).toMatchObject([{ job: "report", state: "succeeded" }]);
   });
 
-  it("runs both targets of one rule", async () => {
+  it("runs two different jobs that the same rule triggers", async () => {
     const { work, counts } = timedWork(0);
     for (const job of ["report", "backup"]) await invoke(withEventBridge(job, work), event());
     expect(counts.runs).toBe(2);
@@ -61,7 +61,7 @@ onEveryEngine("withEventBridge", (f) => {
     expect([new Set(ends), counts]).toEqual([new Set(["ok"]), { runs: 4, mostAtOnce: 1 }]);
   });
 
-  it("runs each console test under the job's lock, but not Lambda's duplicate of one", async () => {
+  it("runs each manual test event under the job's lock, but skips a repeated request ID", async () => {
     const { work, counts } = timedWork(1000);
     const handler = withEventBridge("report", work);
     const sample = { time: "1970-01-01T00:00:00Z", resources: [`${RULE}ExampleRule`] };
@@ -71,18 +71,18 @@ onEveryEngine("withEventBridge", (f) => {
   });
 
   it.each([
-    ["a throw", () => Promise.reject(new Error("no email"))],
-    ["statusCode 500", async () => ({ statusCode: 500 })],
-    ["statusCode 429", async () => ({ statusCode: 429 })],
-    ["a Response with the status 500", async () => new Response(null, { status: 500 })],
-  ])("fails the invocation after %s, and runs the retry", async (_, fail) => {
+    ["throws", () => Promise.reject(new Error("no email"))],
+    ["returns statusCode 500", async () => ({ statusCode: 500 })],
+    ["returns statusCode 429", async () => ({ statusCode: 429 })],
+    ["returns a 500 Response", async () => new Response(null, { status: 500 })],
+  ])("fails the invocation if the handler %s, and runs the handler again on retry", async (_, fail) => {
     const work = vi.fn().mockImplementationOnce(fail).mockResolvedValue({ statusCode: 200 });
     const handler = withEventBridge("report", work);
     for (const end of ["error", "ok", "ok"]) expect(await invoke(handler, event())).toBe(end);
     expect(work).toHaveBeenCalledTimes(2);
   });
 
-  it("waits for a callback, however the handler declares its parameters", async () => {
+  it("waits for a callback-style handler, even if it's declared with rest parameters", async () => {
     const errors = ["no email", null];
     const handler = withEventBridge<unknown, Context, number>("report", (...args) => {
       void sleep(1000).then(() => args[2](errors.shift(), 3));
@@ -91,7 +91,7 @@ onEveryEngine("withEventBridge", (f) => {
     expect(await handler(event(), contextFor(30_000))).toBe(3);
   });
 
-  it("runs once for each input of a rule if the name is a function, and never without a name", async () => {
+  it("runs once per name if the job name is a function, and rejects an event that yields no valid name", async () => {
     const served: string[] = [];
     const handler = withEventBridge(
       (given: { tenant: string }) => `report:${given.tenant}`,
@@ -102,7 +102,7 @@ onEveryEngine("withEventBridge", (f) => {
     expect(served).toEqual(["a", "b"]);
   });
 
-  it("blames an unresponsive database if the handler never started", async () => {
+  it("rejects with unavailable if the database doesn't respond before the handler can start", async () => {
     f.gateway.faults.inject({ action: "hang", times: Number.POSITIVE_INFINITY });
     await expect(withEventBridge("report", vi.fn())(event(), contextFor(1000))).rejects.toMatchObject({
       code: "unavailable",
@@ -116,7 +116,7 @@ onEveryEngine("withEventBridge", (f) => {
     [{ waitMs: MINUTE_MS }, 0, "Lower waitMs"],
     [{ waitMs: MINUTE_MS }, 1, "Lower waitMs"],
     [{ whenRunning: "skip" }, 0, "set whenRunning to 'wait'"],
-  ])("with %j, explains a lock held by the run from %i minutes ago", async (options, minutesAgo, advice) => {
+  ])("with %j, says which option to change if a run from %i minutes ago holds the lock", async (options, minutesAgo, advice) => {
     const [started, finish] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
     const work = () => Promise.all([started.resolve(), finish.promise]);
     const handler = withEventBridge("report", work, options);
@@ -130,14 +130,14 @@ onEveryEngine("withEventBridge", (f) => {
     expect(await first).toBe("ok");
   });
 
-  it("explains a handler that neither returns a promise nor calls back", async () => {
+  it("suggests an async function if the handler neither returns a promise nor calls its callback", async () => {
     const context = contextFor(6000);
     await expect(withEventBridge("report", () => {})(event(), context)).rejects.toThrow("async function");
     expect(context.getRemainingTimeInMillis()).toBeGreaterThan(0);
   });
 
   it.each(["rate(1 minute)", "at(2027-01-01T00:00:00)", "cron(* * * * ? *)"])(
-    "accepts %s",
+    "runs each scheduled time once with the schedule %s",
     async (schedule) => {
       const { work, counts } = timedWork(0);
       const handler = withEventBridge("report", work, { schedule, timeZone: "Europe/Berlin" });
@@ -151,7 +151,7 @@ onEveryEngine("withEventBridge", (f) => {
     [`${RULE}nightly`, "nightly", {}],
     [`${SCHEDULE}default/nightly`, "default/nightly", { schedule: "cron(* * * * ? *)" }],
   ])(
-    "recognizes the runs of cron.run with fromEventBridge for %s, in both directions",
+    "deduplicates against cron.run with fromEventBridge for %s, whichever runs first",
     async (arn, job, more) => {
       const { work, counts } = timedWork(1000);
       const terms = { overlap: "queue", whenRunning: "wait", waitMs: 15_000 } as const;
@@ -164,7 +164,7 @@ onEveryEngine("withEventBridge", (f) => {
     },
   );
 
-  it("waits for another run for half of the remaining time", async () => {
+  it("waits for another run for half of the invocation's remaining time, then fails", async () => {
     const { work, counts } = timedWork(5000);
     const handler = withEventBridge("report", work);
     const first = invoke(handler, event(undefined, 1));
@@ -176,7 +176,7 @@ onEveryEngine("withEventBridge", (f) => {
   });
 
   it.each<CronHandlerOptions>([{}, { waitMs: 1000 }, { lockAtMostForMs: MINUTE_MS }])(
-    "with %j, aborts just before the timeout",
+    "with %j, aborts the run's signal just before the Lambda timeout",
     async (options) => {
       const context = contextFor(6000);
       const handler = withEventBridge("report", (_, { run }) => once(run.signal, "abort"), options);
@@ -185,7 +185,7 @@ onEveryEngine("withEventBridge", (f) => {
     },
   );
 
-  it("fails without running during an outage, and runs the retry", async () => {
+  it("fails without running the handler during an outage, and runs it on retry", async () => {
     const { work, counts } = timedWork(0);
     const handler = withEventBridge("report", work);
     dropRequests();
@@ -194,7 +194,7 @@ onEveryEngine("withEventBridge", (f) => {
     expect([await invoke(handler, event()), counts.runs]).toEqual(["ok", 1]);
   });
 
-  it("records a success after a short outage before it returns", async () => {
+  it("waits out a short outage to record a success before it returns", async () => {
     const handler = withEventBridge("report", async () => {
       dropRequests();
       setTimeout(() => f.gateway.faults.clear(), 8000);
@@ -203,7 +203,7 @@ onEveryEngine("withEventBridge", (f) => {
     expect(await createCron().look("report", event().time)).toMatchObject({ state: "succeeded" });
   });
 
-  it.each([1000, 3900])("doesn't time out if the database goes down after %i of 4,000 ms", async (workMs) => {
+  it.each([1000, 3900])("returns before a 4,000 ms Lambda timeout if the database goes down after %i ms", async (workMs) => {
     const handler = withEventBridge("report", () => sleep(workMs).then(dropRequests));
     expect(await invoke(handler, event(), contextFor(4000))).toBe("ok");
   });
@@ -217,7 +217,7 @@ onEveryEngine("withEventBridge", (f) => {
   });
 });
 
-it("withEventBridge rejects invalid options when it's created, and a call without a context", async () => {
+it("withEventBridge throws on invalid options, and its handler rejects a call without a context", async () => {
   const create = (options: object) => withEventBridge("report", async () => {}, options);
   expect(() => create({ schedule: "rate(1 day)", onMissed() {} })).toThrow("onMissed");
   expect(() => create({ schedule: "cron(0 2 * *)" })).toThrow("schedule");
@@ -225,7 +225,7 @@ it("withEventBridge rejects invalid options when it's created, and a call withou
   await expect(create({})({} as never, undefined as never)).rejects.toThrow("(event, context)");
 });
 
-it("withEventBridge fits the types of @types/aws-lambda", () => {
+it("withEventBridge is compatible with the handler types in @types/aws-lambda", () => {
   const scheduled: ScheduledHandler = async () => {};
   const withResult: Handler<ScheduledEvent, number> = (_event, _context, callback) => callback(null, 3);
   const annotated = async (event: ScheduledEvent, context: Context) => event.id + context.functionName;

@@ -34,7 +34,7 @@ it.each<[number, CronHandlerOptions]>([
   [30, { waitMs: TIMEOUT_MS }],
   [30, { maxRequests: 50 }],
 ])(
-  "runs a long job once despite 20 duplicates, with a %i-minute timeout and %j",
+  "withEventBridge runs a long job once despite 20 duplicates, with a %i-minute timeout and %j",
   async (minutes, options) => {
     const timeoutMs = minutes * MINUTE_MS;
     const { work, counts } = timedWork(timeoutMs - 10_000);
@@ -53,7 +53,7 @@ it.each<[number, CronHandlerOptions]>([
   // The renewals that these options allow can't cover 30 minutes.
   [20, { ttlMs: 120_001, maxRequests: 100 }],
   [15, { ttlMs: 90_000, maxRequests: 100 }],
-])("aborts after %i minutes of a 30-minute timeout with %j", async (minutes, options) => {
+])("withEventBridge aborts the run after %i minutes of a 30-minute timeout with %j", async (minutes, options) => {
   const handler = wrap((_, { run }) => once(run.signal, "abort"), options);
   const ended = invoke(handler, eventAt(0), contextFor(30 * MINUTE_MS)).then(() => Date.now());
   expect(((await finish(ended)) - START) / MINUTE_MS).toBeCloseTo(minutes, 0);
@@ -63,7 +63,7 @@ it.each<[number, CronHandlerOptions]>([
   [3000, { lockAtLeastForMs: 10 * MINUTE_MS, ttlMs: MINUTE_MS }],
   [TIMEOUT_MS + 0.5, {}],
   [2 * DAY_MS, {}],
-])("runs the job with %d ms left and %j", async (leftMs, options) => {
+])("withEventBridge succeeds with %d ms of invocation time left and %j", async (leftMs, options) => {
   const handler = wrap(async () => {}, options);
   expect(await finish(invoke(handler, eventAt(0), contextFor(leftMs)))).toBe("ok");
 });
@@ -84,19 +84,19 @@ async function fireEveryMinute(options: CronHandlerOptions, retryDelaysMs: reado
   return { ends: await finish(Promise.all(Array.from({ length: 20 }, fire))), counts };
 }
 
-it("stops waiting when the next run is due with a rate, as it does with a cron expression", async () => {
+it("withEventBridge stops waiting when the next run is due, for both rate() and cron() schedules", async () => {
   const withRate = await fireEveryMinute({ schedule: "rate(1 minute)" });
   expect(withRate).toEqual(await fireEveryMinute({ schedule: "cron(* * * * ? *)" }));
   expect(withRate.ends.slice(0, 3)).toEqual(["ok after 150", "error after 40", "ok after 180"]);
 });
 
-it("treats Lambda's retries the same with a rate as with a cron expression", async () => {
+it("withEventBridge handles Lambda's retries the same way for rate() and cron() schedules", async () => {
   const retryDelaysMs = [MINUTE_MS, 2 * MINUTE_MS];
   const withRate = await fireEveryMinute({ schedule: "rate(1 minute)" }, retryDelaysMs);
   expect(withRate).toEqual(await fireEveryMinute({ schedule: "cron(* * * * ? *)" }, retryDelaysMs));
 });
 
-it("succeeds at once without running if overlap is 'skip' and another run is working", async () => {
+it("withEventBridge succeeds immediately without running if overlap is 'skip' and a run is in progress", async () => {
   const { ends, counts } = await fireEveryMinute({ overlap: "skip" });
   expect(ends).toEqual(ends.map((_, minute) => (minute % 3 === 0 ? "ok after 150" : "ok after 0")));
   expect(counts).toEqual({ runs: 7, mostAtOnce: 1 });
@@ -116,7 +116,7 @@ it.each<[number, string, CronHandlerOptions, object]>([
   // The run that holds the lock may still fail, so a duplicate of it must be retried.
   [10, "a duplicate", { overlap: "skip" }, eventAt(-HOUR_MS)],
   [0, "a duplicate", { overlap: "skip", whenRunning: "skip" }, eventAt(-HOUR_MS)],
-])("fails after waiting %i minutes for %s with %j", async (minutes, _, options, event) => {
+])("withEventBridge waits %i minutes for a held lock and then fails, for %s with %j", async (minutes, _, options, event) => {
   const handler = wrap(timedWork(12 * MINUTE_MS).work, options);
   const deliver = (given: object) => invoke(handler, given, contextFor(20 * MINUTE_MS));
   const first = deliver(eventAt(-HOUR_MS));
