@@ -7,7 +7,7 @@ const NIGHT = "2026-11-21T02:00:00Z";
 const ID = "2026-11-21T02:00:00.000Z";
 
 onEveryEngine("cron.run", (f) => {
-  it("runs an occurrence, and later skips it with its result, for any notation of its time", async () => {
+  it("runs an occurrence once and returns the stored result to duplicates, in any time format", async () => {
     const job = f.name();
     const { cron, events } = cronClient(f);
     const work = vi.fn((run) => {
@@ -31,12 +31,12 @@ onEveryEngine("cron.run", (f) => {
     expect(before).toMatchObject({ outcome: "ran" });
   });
 
-  describe("while an occurrence runs", () => {
+  describe("while an occurrence is running", () => {
     const waits = (job: string) =>
       vi.waitFor(async () => expect((await f.client().locks.inspect(`cron:${job}`)).waiting).toBe(1));
     const never = () => expect.unreachable();
 
-    it("a duplicate is skipped or waits for the result", async () => {
+    it("skips a duplicate by default, or waits for the result if whenRunning is 'wait'", async () => {
       const job = f.name();
       const first = await startRun(cronClient(f).cron, { job, occurrence: NIGHT }, 7);
       const { cron } = cronClient(f);
@@ -53,7 +53,7 @@ onEveryEngine("cron.run", (f) => {
         expect(await outcome).toMatchObject({ outcome: "waited", result: 7, attempt: 1 });
     });
 
-    it("another one is skipped, queued or runs as well", async () => {
+    it("skips, queues, or concurrently runs a different occurrence, depending on the overlap option", async () => {
       const job = f.name();
       const first = await startRun(cronClient(f).cron, { job, occurrence: NIGHT });
       const { cron } = cronClient(f);
@@ -68,7 +68,7 @@ onEveryEngine("cron.run", (f) => {
       expect(await (await queued).outcome).toMatchObject({ outcome: "ran" });
     });
 
-    it("callers with different overlap options do not run it twice", async () => {
+    it("doesn't run the same occurrence again for a caller with a different overlap option", async () => {
       const job = f.name();
       const first = await startRun(cronClient(f).cron, { job, occurrence: NIGHT, overlap: "allow" }, 1);
       const { cron, events } = cronClient(f);
@@ -81,10 +81,10 @@ onEveryEngine("cron.run", (f) => {
     });
   });
 
-  describe("a failure", () => {
+  describe("when the job fails", () => {
     const broken = fails("disk full");
 
-    it("is rethrown or returned, and later deliveries retry until the attempts are used up", async () => {
+    it("throws or returns the error, and retries on later deliveries until attempts is reached", async () => {
       const job = f.name();
       const { cron } = cronClient(f);
       const work = vi.fn(broken);
@@ -101,7 +101,7 @@ onEveryEngine("cron.run", (f) => {
       expect(work).toHaveBeenCalledTimes(3);
     });
 
-    it("uses up an attempt, but a refusal does not", async () => {
+    it("counts a 500 response against attempts, but not a 429 or 503", async () => {
       const job = f.name();
       const { cron } = cronClient(f);
       const options = { job, occurrence: NIGHT, attempts: 2, throwOnFailure: false };
@@ -118,14 +118,14 @@ onEveryEngine("cron.run", (f) => {
       expect(await answer(200)).toMatchObject({ outcome: "ran", attempt: 2 });
     });
 
-    it("ends a call after its attempts even if all were refusals", async () => {
+    it("stops retrying within one call when attempts is reached, even if every response was a 429", async () => {
       const options = { job: f.name(), occurrence: NIGHT, attempts: 2, backoff: { firstMs: 1 } };
       const busy = vi.fn(() => new Response(null, { status: 429 }));
       const outcome = await cronClient(f).cron.run({ ...options, throwOnFailure: false }, busy);
       expect([outcome.outcome, busy.mock.calls.length]).toEqual(["failed", 2]);
     });
 
-    it("is retried within the call with a backoff: three times, or up to the limit of attempts", async () => {
+    it("makes three attempts per call with backoff, or continues up to attempts if that option is set", async () => {
       const job = f.name();
       const { cron } = cronClient(f);
       const options = { job, occurrence: "a", throwOnFailure: false, backoff: { firstMs: 1 } };
@@ -136,7 +136,7 @@ onEveryEngine("cron.run", (f) => {
       expect(await deliver(() => "up")).toMatchObject({ outcome: "ran", attempt: 11 });
     });
 
-    it("does not wait for its next attempt after the caller's signal, and frees the job", async () => {
+    it("stops waiting to retry and releases the lock if the caller's signal aborts", async () => {
       const job = f.name();
       const { cron } = cronClient(f);
       const controller = new AbortController();
@@ -152,8 +152,8 @@ onEveryEngine("cron.run", (f) => {
     });
   });
 
-  describe("a running function", () => {
-    it("that blocks the thread past its lease then finds its signal aborted, and its run is marked", async () => {
+  describe("a running job", () => {
+    it("sees its signal aborted and has LockLostError recorded if it blocks the thread past its lease", async () => {
       const job = f.name();
       const clock = movableClock();
       const { cron } = cronClient(f, { clock });
@@ -171,7 +171,7 @@ onEveryEngine("cron.run", (f) => {
       expect(await cron.look(job, NIGHT)).toMatchObject(marked);
     });
 
-    it("has its lease renewed up to lockAtMostForMs. Then it is aborted, and the call rejects graceMs later", async () => {
+    it("is aborted at lockAtMostForMs and recorded as abandoned, and the call rejects if it never returns", async () => {
       const job = f.name();
       const { cron } = cronClient(f);
       const told = vi.fn();
@@ -189,7 +189,7 @@ onEveryEngine("cron.run", (f) => {
   });
 
   describe("lockAtLeastForMs", () => {
-    it("delays other occurrences, but not a retry of the same one", async () => {
+    it("skips other occurrences as too-soon, but allows a retry of the same occurrence", async () => {
       const { cron } = cronClient(f);
       const options = { job: f.name(), lockAtLeastForMs: 60_000 };
       await expect(cron.run({ ...options, occurrence: "a" }, fails("first"))).rejects.toThrow("first");
@@ -202,7 +202,7 @@ onEveryEngine("cron.run", (f) => {
       expect(await cron.run({ ...options, occurrence: "a" }, () => 1)).toMatchObject({ outcome: "ran" });
     });
 
-    it("also keeps the starts of queued occurrences apart", async () => {
+    it("enforces a gap between the start times of queued occurrences", async () => {
       const options = { job: f.name(), overlap: "queue", lockAtLeastForMs: 300 + STALL_MS } as const;
       const { cron } = cronClient(f);
       const pause = () => new Promise((resolve) => setTimeout(resolve, 500 + STALL_MS));

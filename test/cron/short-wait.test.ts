@@ -10,8 +10,8 @@ const earlyTimers: Clock = {
   setTimeout: (fire, ms) => systemClock.setTimeout(fire, Math.max(ms - 3, 0)),
 };
 
-onEveryEngine("a job that queues for a short time", (f) => {
-  it("is skipped, and does not blame the store, if the timer of its wait fires early", async () => {
+onEveryEngine("a queued job with a short waitMs", (f) => {
+  it("is skipped as an overlap, without a store error, if the wait timer fires early", async () => {
     const job = f.name();
     const first = await startRun(cronClient(f).cron, { job, occurrence: "a" });
     const { cron, network } = cronClient(f, { clock: earlyTimers });

@@ -23,7 +23,7 @@ onEveryEngine("the status of a job", (f) => {
   const historyOf = (job: string) =>
     storeCommands(restStore({ url: f.gateway.url, token: TOKEN })).history({ job, limit: 12 }, {});
 
-  it("is abandoned soon after its process was killed, although it could run for a day", async () => {
+  it("is 'abandoned' soon after the process crashes, even if lockAtMostForMs is a day", async () => {
     const job = f.name();
     const killed = cronClient(f, { clock: movableClock() });
     const limits = { ttlMs: 5000, lockAtMostForMs: 24 * HOUR_MS };
@@ -53,7 +53,7 @@ onEveryEngine("the status of a job", (f) => {
     expect(await statusOf(job)).toMatchObject(abandoned);
   });
 
-  it("is running as long as its lock is held, also if the locks are in another place", async () => {
+  it("is 'running' while the lock is held, even if the lock is in a different namespace", async () => {
     const job = f.name();
     const { locks } = f.client({ namespace: "elsewhere" });
     const { cron } = cronClient(f, { locks });
@@ -68,7 +68,7 @@ onEveryEngine("the status of a job", (f) => {
     expect(await run.outcome).toMatchObject({ outcome: "ran" });
   });
 
-  it("is failed, not missed, if an earlier time has run after the latest one failed", async () => {
+  it("is 'failed', not 'missed', if the latest occurrence fails and an earlier occurrence then fails too", async () => {
     const options = { job: f.name(), schedule: HOURLY, throwOnFailure: false };
     const { cron } = cronClient(f);
     await cron.run({ ...options, occurrence: hour(0) }, fails("down"));
@@ -78,7 +78,7 @@ onEveryEngine("the status of a job", (f) => {
     expect(jobStatus({ ...history, job: options.job, missedAfterMs: 1000, now }).state).toBe("failed");
   });
 
-  it("is running, although more deliveries were skipped meanwhile than are read", async () => {
+  it("is 'running' even if skipped deliveries outnumber the history entries that the status reads", async () => {
     const job = f.name();
     const { cron } = cronClient(f);
     const run = await startRun(cron, { job, occurrence: hour(1), schedule: HOURLY });
@@ -88,7 +88,7 @@ onEveryEngine("the status of a job", (f) => {
     await run.outcome;
   });
 
-  it("is that of its latest run, although more deliveries were skipped than the history holds", async () => {
+  it("is 'running' even if skipped deliveries exceed the history limit of 200 entries", async () => {
     const job = f.name();
     const { cron } = cronClient(f);
     const run = await startRun(cron, { job, occurrence: "long" });
@@ -101,7 +101,7 @@ onEveryEngine("the status of a job", (f) => {
     await run.outcome;
   });
 
-  it("is missed if no run started when it was due, and tells the times", async () => {
+  it("is 'missed' if no run started when due, and missedTimes lists the missed times", async () => {
     const job = f.name();
     const { cron } = cronClient(f);
     for (const ago of [6, 5, 3]) await cron.run({ job, occurrence: hour(ago), schedule: HOURLY }, () => 1);
@@ -117,7 +117,7 @@ onEveryEngine("the status of a job", (f) => {
     expect(missed).toEqual([1, 2, 4].map(hour));
   });
 
-  it("is gone after the job was removed, although its occurrence stays done", async () => {
+  it("is deleted by cron.remove, but completed occurrences are still recorded as succeeded", async () => {
     const options = { job: f.name(), occurrence: hour(3), schedule: HOURLY };
     const { cron } = cronClient(f);
     await cron.run(options, () => 1);
@@ -128,7 +128,7 @@ onEveryEngine("the status of a job", (f) => {
     expect(await statusOf(options.job)).toMatchObject({ state: "succeeded" });
   });
 
-  it("keeps the latest error until a run succeeds, also when skipped deliveries follow", async () => {
+  it("keeps the latest error until a run succeeds, even after many skipped deliveries", async () => {
     const job = f.name();
     const { cron } = cronClient(f);
     const run = (work: () => unknown) =>
@@ -142,7 +142,7 @@ onEveryEngine("the status of a job", (f) => {
     expect(await statusOf(job)).toMatchObject({ state: "succeeded", error: null });
   });
 
-  it("still has its schedule after a run without one, until the schedule would have been forgotten", async () => {
+  it("keeps the schedule after a run without a schedule, until the stored schedule expires", async () => {
     const job = f.name();
     const { cron } = cronClient(f);
     await cron.run({ job, occurrence: hour(3), schedule: HOURLY }, () => 1);
@@ -155,8 +155,8 @@ onEveryEngine("the status of a job", (f) => {
 
   it.each([
     ["has stopped", 3, { state: "missed", overdueSince: expect.any(Date) }],
-    ["works", 0, { state: "succeeded", overdueSince: null }],
-  ])("is not changed by many runs for earlier times if the scheduler %s", async (_, hoursAgo, expected) => {
+    ["is on time", 0, { state: "succeeded", overdueSince: null }],
+  ])("is unaffected by backfilling many earlier occurrences if the scheduler %s", async (_, hoursAgo, expected) => {
     const options = { job: f.name(), schedule: HOURLY };
     const { cron } = cronClient(f);
     await cron.run({ ...options, occurrence: hour(hoursAgo) }, () => 1);
@@ -179,7 +179,7 @@ onEveryEngine("the status of a job", (f) => {
     expect(await settingAfter({ schedule: "@hourly" })).toBe(2000);
   });
 
-  it("is overdue since its own time if the first run starts early and fails", async () => {
+  it("sets overdueSince to the scheduled time if the first run starts early and fails", async () => {
     const [job, occurrence] = [f.name(), hour(-1)];
     const options = { job, occurrence, schedule: HOURLY, skewMs: HOUR_MS, throwOnFailure: false };
     await cronClient(f).cron.run(options, fails("down"));
@@ -188,14 +188,14 @@ onEveryEngine("the status of a job", (f) => {
   });
 });
 
-it("a job that has never succeeded is overdue since its first time", () => {
+it("jobStatus reports a job that has never succeeded as overdue since its first scheduled time", () => {
   const [now, scheduledSince] = [Date.UTC(2026, 10, 21, 12, 3), Date.UTC(2026, 10, 21, 9, 0, 1)];
   const job = { job: "sync", schedule: HOURLY, timeZone: "UTC", lastSucceededAt: null, runs: [] };
   const { overdueSince } = jobStatus({ ...job, now, scheduledSince });
   expect(overdueSince).toEqual(new Date(Date.UTC(2026, 10, 21, 9)));
 });
 
-it("a job is overdue if its active run is older than a run can last, since it has crashed", () => {
+it("jobStatus reports a job as missed and overdue if its latest run has been running for over 24 hours", () => {
   const now = Date.UTC(2026, 10, 21, 12, 3);
   const statusAfter = (hours: number) => {
     const latest = { state: "running", startedAt: now - hours * HOUR_MS, scheduledAt: null } as RunRecord;
@@ -206,7 +206,7 @@ it("a job is overdue if its active run is older than a run can last, since it ha
   expect(statusAfter(25)).toMatchObject({ state: "missed", overdue: true });
 });
 
-it("a job whose runs have ids may be twice as late as they were, but a start by hand says nothing about the scheduler", () => {
+it("jobStatus allows twice the previous delay for runs with custom IDs, unless scheduled runs also exist", () => {
   const at = (day: number, minutes: number) => Date.UTC(2026, 10, day, 2, minutes);
   const withId = { state: "succeeded", startedAt: at(21, 40), scheduledAt: null } as RunRecord;
   const punctual = { state: "succeeded", startedAt: at(21, 0), scheduledAt: at(21, 0) } as RunRecord;

@@ -9,7 +9,7 @@ const page = await readFile(new URL("../../docs/reference/errors.md", import.met
 const table = page.split("\n\n").find((part) => part.includes("| `found no database` |")) ?? "";
 const documented = [...table.matchAll(/^\| `(.+?)` \|/gm)].map(([, text = ""]) => text);
 
-onRealEngine("mistakes of beginners", (f) => {
+onRealEngine("error messages for common beginner mistakes", (f) => {
   const store = (options: Partial<RestStoreOptions>) =>
     restStore({ url: f.gateway.url, token: TOKEN, retry: { retries: 0 }, ...options });
   const take = (options: Partial<RestStoreOptions>) =>
@@ -17,35 +17,35 @@ onRealEngine("mistakes of beginners", (f) => {
   const locks = () => f.client().locks;
 
   const mistakes: Record<string, () => unknown> = {
-    "no variables": () => createLocks({ env: {} }).acquire("x"),
-    "an unset variable": () => take({ url: undefined }),
-    "the URL for TCP": () => take({ url: "rediss://default:secret@example.upstash.io:6379" }),
-    "a URL with a path": () => take({ url: "https://console.upstash.com/redis/1234" }),
-    "a superfluous path": () => take({ url: `${f.gateway.url}/redis/1234` }),
+    "missing environment variables": () => createLocks({ env: {} }).acquire("x"),
+    "an undefined URL": () => take({ url: undefined }),
+    "a rediss:// URL instead of the REST URL": () => take({ url: "rediss://default:secret@example.upstash.io:6379" }),
+    "an Upstash console URL instead of the REST URL": () => take({ url: "https://console.upstash.com/redis/1234" }),
+    "a REST URL with an extra path": () => take({ url: `${f.gateway.url}/redis/1234` }),
     "a token in quotes": () => take({ token: `"${TOKEN}"` }),
-    "a token of another database": () => take({ token: "of-another-database" }),
-    "a Worker in the same zone": () =>
+    "a token for a different database": () => take({ token: "of-another-database" }),
+    "a request to a Worker in the same Cloudflare zone": () =>
       take({ fetch: async () => new Response("error code: 1042", { status: 404 }) }),
     "a runtime without fetch": async () => {
       vi.stubGlobal("fetch", undefined);
       await take({}).finally(() => vi.unstubAllGlobals());
     },
-    "a store instead of options": () => createLocks(store({}) as never),
-    "the function ahead of the options": () =>
+    "passing a store instead of an options object": () => createLocks(store({}) as never),
+    "passing the callback before the options": () =>
       locks().request("x", (() => 1) as never, { ttlMs: 1000 } as never),
-    "a misspelt option": () => locks().acquire("x", { ttl: 30 } as never),
-    "seconds for a wait": async () => {
+    "a misspelled option": () => locks().acquire("x", { ttl: 30 } as never),
+    "waitMs given in seconds": async () => {
       const { name } = await locks().acquire(f.name());
       return locks().acquire(name, { waitMs: 30 });
     },
-    "seconds for a lease": () => locks().acquire("x", { ttlMs: 5 }),
-    "a lock inside itself": () => {
+    "ttlMs given in seconds": () => locks().acquire("x", { ttlMs: 5 }),
+    "acquiring a lock while already holding it": () => {
       const client = locks();
       return client.request("nested", () => client.acquire("nested", { waitMs: 2000 }));
     },
   };
 
-  it.each(Object.entries(mistakes))("%s", async (_, make) => {
+  it.each(Object.entries(mistakes))("docs/reference/errors.md explains the error for %s", async (_, make) => {
     const error = await (async () => make())().then(
       () => expect.fail("expected an error"),
       (error) => error,
@@ -55,7 +55,7 @@ onRealEngine("mistakes of beginners", (f) => {
     expect(error.message).not.toMatch(/secret|of-another-database/);
   });
 
-  it("docs/reference/errors.md explains no other text", () => {
+  it("docs/reference/errors.md lists as many messages as there are tested mistakes", () => {
     expect(documented).toHaveLength(Object.keys(mistakes).length);
   });
 });

@@ -65,7 +65,7 @@ onEveryEngine("the cache stampede sample", (f) => {
     return { processes, render, burst, mostRequests };
   }
 
-  it.each([1, 5, CALLERS])("serves a burst from one render with %i processes", async (count) => {
+  it.each([1, 5, CALLERS])("renders once for 100 concurrent callers across %i processes", async (count) => {
     const { render, burst } = await startSite(count);
     const started = Date.now();
     expect(await burst()).toEqual(ALL_SERVED);
@@ -73,7 +73,7 @@ onEveryEngine("the cache stampede sample", (f) => {
     expect(Date.now() - started).toBeLessThan(RENDER_MS + 1500);
   });
 
-  it("serves everyone else from one more render if the renderer crashes", async () => {
+  it("renders once more and serves all other callers if the rendering process crashes", async () => {
     const { processes, render, burst, mostRequests } = await startSite(CALLERS + 1);
     const [doomed, ...others] = processes;
     await new Promise<void>((crashed) => {
@@ -90,9 +90,9 @@ onEveryEngine("the cache stampede sample", (f) => {
   });
 
   it.each([
-    ["before the burst", 0],
+    ["before the callers arrive", 0],
     ["during the render", 1000],
-  ])("serves everyone if the database stops responding %s", async (_, afterMs) => {
+  ])("serves all callers if the database stops responding %s", async (_, afterMs) => {
     const { processes, burst } = await startSite(5);
     setTimeout(() => {
       for (const one of processes) one.isCutOff = true;
@@ -102,7 +102,7 @@ onEveryEngine("the cache stampede sample", (f) => {
     expect(Date.now() - started).toBeLessThan(afterMs + RENDER_MS + 3500);
   });
 
-  it("finishes a slow render even if an outage costs it the lease", async () => {
+  it("finishes a slow render even if the lease is lost during an outage", async () => {
     const { processes, render } = await startSite(1);
     render.mockImplementation(async (signal?: AbortSignal) => {
       for (const one of processes) one.isCutOff = true;
@@ -113,7 +113,7 @@ onEveryEngine("the cache stampede sample", (f) => {
     expect(await processes[0]?.get()).toBe(HTML);
   });
 
-  it("times out within the request limit if the render takes 20 seconds", async () => {
+  it("times out waiting callers within 50 subrequests each if the render takes 20 seconds", async () => {
     const { render, burst, mostRequests } = await startSite(CALLERS);
     render.mockImplementation(() => sleep(20_000).then(() => HTML));
     const outcomes = await burst();
@@ -122,7 +122,7 @@ onEveryEngine("the cache stampede sample", (f) => {
     expect(mostRequests()).toBeLessThanOrEqual(MAX_REQUESTS);
   });
 
-  it("serves everyone within the request limit if the render takes 15 seconds", async () => {
+  it("serves all callers within 50 subrequests each if the render takes 15 seconds", async () => {
     const { render, burst, mostRequests } = await startSite(CALLERS);
     render.mockImplementation(() => sleep(15_000).then(() => HTML));
     expect(await burst()).toEqual(ALL_SERVED);

@@ -65,7 +65,7 @@ const startBackend = () =>
     }
   });
 
-onRealEngine("the chat guide", (f) => {
+onRealEngine("the chat guide's sample", (f) => {
   describe.each([
     ["Node", inNode],
     ["workerd", inWorkerd],
@@ -137,7 +137,7 @@ onRealEngine("the chat guide", (f) => {
       }
     }
 
-    it("answers one of three messages at once, and the next as soon as that answer has ended", async () => {
+    it("accepts one of three concurrent messages, and accepts the next message as soon as the reply ends", async () => {
       const chat = openChat();
       const all = await Promise.all([1, 2, 3].map(() => chat.post("one")));
       expect(all.map(({ status }) => status).sort()).toEqual([200, 409, 409]);
@@ -148,7 +148,7 @@ onRealEngine("the chat guide", (f) => {
     });
 
     it.each(["load", "save", "model"])(
-      "reports an error of the step %s, and frees the thread",
+      "reports the error and releases the thread's lock if the %s step fails",
       async (step) => {
         const chat = openChat(step);
         expect(await (await chat.post("one")).text()).toMatch(/answered 503|"type":"error"/);
@@ -156,7 +156,7 @@ onRealEngine("the chat guide", (f) => {
       },
     );
 
-    it("stores a message once that is sent again after an error", async () => {
+    it("saves a message only once if it's resent after a model error", async () => {
       const chat = openChat();
       await (await chat.send("one")).finish();
       chat.thread.failsOnce = "model";
@@ -172,7 +172,7 @@ onRealEngine("the chat guide", (f) => {
       expect(chat.saved()).toEqual(["one", "Hello there", "two", "Hello there"]);
     });
 
-    it("answers in a thread that was stopped during a tool call", async () => {
+    it("replies in a thread whose previous run was stopped during a tool call", async () => {
       const chat = openChat();
       const call = { type: "tool-weather", toolCallId: "call", state: "input-available", input: {} } as const;
       chat.thread.messages = [{ id: "stopped", role: "assistant", parts: [call] }];
@@ -183,7 +183,7 @@ onRealEngine("the chat guide", (f) => {
     // AI SDK 5 and 6 don't react to an abort while a tool is running. Withholding the signal makes 7 do the same.
     if (start === inNode)
       it.each(["reacts to", "misses"])(
-        "frees the thread on a stop during a tool call if the SDK %s the abort",
+        "releases the thread's lock when stopped during a tool call if the AI SDK %s the abort signal",
         async (sdk) => {
           const printed = readFileSync(path("chat.ts"), "utf8");
           expect(printed).toContain("abortSignal: run.signal");
@@ -218,7 +218,7 @@ onRealEngine("the chat guide", (f) => {
 
     // Workers aren't notified of shutdown.
     if (start === inNode)
-      it("saves what a run has written when its server shuts down", async () => {
+      it("saves the partial reply and releases the lock when the server shuts down", async () => {
         const source = `${readFileSync(path("chat.ts"), "utf8")}\nexport { locks };`;
         const [chat, guide] = [openChat(), await import(write(`chat-${crypto.randomUUID()}.ts`, source))];
         const body = JSON.stringify({ id: chat.id, text: "one" });
@@ -230,7 +230,7 @@ onRealEngine("the chat guide", (f) => {
       });
 
     it.each(["the model breaks off", "saving fails"])(
-      "frees the thread and ends the wait for the stop button if %s",
+      "releases the thread's lock and unsubscribes from stop requests if %s",
       async (trouble) => {
         const chat = openChat();
         const { model, ended } = await chat.send("one");
@@ -244,7 +244,7 @@ onRealEngine("the chat guide", (f) => {
       },
     );
 
-    it("renews the lock of a slow run after a reload, and saves its whole answer", async () => {
+    it("keeps renewing the lock and saves the full reply if the page reloads during a slow run", async () => {
       const chat = openChat();
       const { model, leave } = await chat.send("one");
       leave();
@@ -257,7 +257,7 @@ onRealEngine("the chat guide", (f) => {
       expect(chat.saved()).toEqual(["one", "Hello from afar"]);
     });
 
-    it.each(["open", "reloaded"])("stops only the current run, whose tab is %s", async (tab) => {
+    it.each(["open", "reloaded"])("stops only the current run on a stop request if the browser tab is %s", async (tab) => {
       const chat = openChat();
       expect((await chat.post()).status).toBe(204);
       const { model, ended, leave } = await chat.send("one");
@@ -270,7 +270,7 @@ onRealEngine("the chat guide", (f) => {
       expect(chat.saved()).toEqual(["one", "Hello", "two", "Hello there"]);
     });
 
-    it("stops a run that has lost its lease, and keeps what the next one has saved", async () => {
+    it("stops a run that lost its lease without overwriting the next run's messages", async () => {
       const chat = openChat();
       const { model, ended } = await chat.send("one");
       await chat.takeLockAway();
@@ -281,7 +281,7 @@ onRealEngine("the chat guide", (f) => {
       expect(chat.saved()).toEqual(["one", "two", "Hello there", "three", "Hello there"]);
     });
 
-    it("is not kept out by the same thread of another namespace", async () => {
+    it("isn't blocked by a lock on the same thread ID in another namespace", async () => {
       const chat = openChat();
       await using _production = await f.client({ namespace: "production" }).locks.acquire(chat.lock);
       const run = await chat.send("one");
@@ -289,7 +289,7 @@ onRealEngine("the chat guide", (f) => {
       await run.finish();
     });
 
-    it("delivers and saves an answer during which the database goes down", async () => {
+    it("delivers and saves the reply if the database goes down while the reply is streaming", async () => {
       const chat = openChat();
       const run = await chat.send("one");
       startOutage();
@@ -299,7 +299,7 @@ onRealEngine("the chat guide", (f) => {
       await chat.becomesFree();
     });
 
-    it("calls no model while the database is down", async () => {
+    it("doesn't call the model while the database is down", async () => {
       const chat = openChat();
       startOutage();
       expect([await (await chat.post("one")).text(), chat.runs]).toEqual(["unavailable", []]);

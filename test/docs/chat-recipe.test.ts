@@ -24,7 +24,7 @@ const streaming = (...chunks: object[]) =>
 const replying = (text: string) => streaming(...start(text), { type: "text-end", id: "1" }, finish);
 const question = (text: string) => ({ id: text, role: "user", parts: [{ type: "text", text }] });
 
-onEveryEngine("the chat guide's thread", (f) => {
+onEveryEngine("the chat guide's answer() function", (f) => {
   beforeEach(() => {
     vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
     vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
@@ -96,7 +96,7 @@ onEveryEngine("the chat guide's thread", (f) => {
     expect(texts()).toEqual(["one", "reply", "two", "partial"]);
   });
 
-  it("keeps a new message if the model is down, and answers it when it's resent", async () => {
+  it("keeps a new message if the model is down, and replies when the message is resent", async () => {
     const { send, texts } = await openThread();
     await send(
       question("two"),

@@ -15,7 +15,7 @@ const { cleanUp } = await import(path("clean-up.ts"));
 const API_URL = "https://api.test";
 const SECRET = "0123456789abcdef";
 
-onEveryEngine("the recipe for", (f) => {
+onEveryEngine("the cron guides' samples", (f) => {
   let work: string[];
   let workStatus: number;
   let midnight: number;
@@ -49,7 +49,7 @@ onEveryEngine("the recipe for", (f) => {
     return (await route.GET(new Request(`https://app.example/api/cron${query}`, { headers }))).status;
   }
 
-  it("multiple tasks runs each once as its own job, and rejects an unknown one", async () => {
+  it("the multi-task route runs each task once as its own job and returns 400 for an unknown task", async () => {
     const statuses: number[] = [];
     for (const query of ["?task=backup", "?task=cleanup", "?task=backup", "?task=bakcup", ""])
       statuses.push(await fire(tasks, 0, 2, query));
@@ -59,7 +59,7 @@ onEveryEngine("the recipe for", (f) => {
     expect(jobs.map(({ job }) => job).sort()).toEqual(["backup", "cleanup"]);
   });
 
-  it("a private function runs once for each tenant whose schedule has the same name", async () => {
+  it("the Vercel private function runs once per tenant if tenants use the same schedule name", async () => {
     await goTo(midnight);
     const outcomes: string[] = [];
     for (const namespace of ["tenant-a", "tenant-b", "default", "tenant-a"]) {

@@ -40,7 +40,7 @@ const options = outline().flatMap(({ name: type, members }) =>
   }),
 );
 
-it("a documented default is the one in the code, and the code has no other", () => {
+it("each option's documented default matches its default in the code", () => {
   const compared = options.filter(({ documented, coded }) => documented.length > 0 && coded.length > 0);
   // One option for each way the code declares a default.
   expect(compared.map(({ name }) => name)).toEqual(
@@ -58,7 +58,7 @@ it("a documented default is the one in the code, and the code has no other", () 
   expect(wrong).toEqual([expect.objectContaining({ name: "CronRunOptions.missedAfterMs", coded: ["0"] })]);
 });
 
-it("an option to which the code gives a value says that it has a default", () => {
+it("every option with a default in the code mentions a default in its JSDoc", () => {
   const silent = options.filter(
     ({ name, comment, coded }) =>
       /Options\./.test(name) &&
@@ -78,7 +78,7 @@ it.each<[string, Value]>([
   ["CampaignOptions.ttlMs", renewed.ttlMs],
   ["CampaignOptions.maxHoldMs", renewed.maxHoldMs],
   ["LatchWaitOptions.waitMs", usual.waitMs],
-])("%s has the default that the code computes", (name, value) => {
+])("the documented default of %s matches the value that the code computes", (name, value) => {
   expect(documentedFor(name)[0]).toBe(String(value));
 });
 
@@ -86,19 +86,19 @@ it.each([
   ["CronHandlerOptions.lockAtMostForMs", "Cloudflare", [TRIGGER_LIMIT_MS, TRIGGER_LIMIT_MS / 60_000]],
   ["CronHandlerOptions.lockAtMostForMs", "Vercel", [LOCK_AT_MOST_FOR_MS, LOCK_AT_MOST_FOR_MS / 60_000]],
   ["OnceOptions.maxResultLength", "`once`", [oncePlan.maxResultLength]],
-])("%s has two defaults, and names the right one for %s", (name, call, values) => {
+])("the JSDoc of %s gives the correct default for %s", (name, call, values) => {
   const clauses = options.find((option) => option.name === name)?.comment.split(/[,;.] | and /) ?? [];
   const figures = clauses.flatMap((clause) => (clause.includes(call) && clause.match(/\d[\d,]*/g)) || []);
   expect(figures).toEqual(values.map((value) => value.toLocaleString("en")));
 });
 
-it("a semaphore's call takes the documented weight", async () => {
+it("a semaphore request uses the documented default weight", async () => {
   const locks = createLocks({ store: memoryStore() });
   const { holders } = await locks.semaphore("pool", { permits: 9 }).request(() => locks.inspect("pool"));
   expect(holders.map(({ weight }) => String(weight))).toEqual(documentedFor("Weight.weight"));
 });
 
-it("a job on Vercel has the documented ttlMs", async () => {
+it("vercelCron uses the documented default ttlMs", async () => {
   const ttlsMs: number[] = [];
   const route = vercelCron("report", () => {}, {
     store: memoryStore(),

@@ -41,7 +41,7 @@ function openPage(respond?: () => Response | Promise<Response>) {
   return { state, form, output, fire };
 }
 
-it("hides the form only after the order is confirmed, so a second purchase can't reuse its key", async () => {
+it("the double-click sample hides the form only after the order is confirmed", async () => {
   const { state, form, output, fire } = openPage();
   state.losesResponses = true;
   await fire("submit");
@@ -51,7 +51,7 @@ it("hides the form only after the order is confirmed, so a second purchase can't
   expect([state.orders, output.textContent, form.hidden]).toEqual([1, "Thank you for order 1.", true]);
 });
 
-it("uses a new key for an edited order", async () => {
+it("the double-click sample uses a new idempotency key after the order is edited", async () => {
   const { state, output, fire } = openPage();
   state.losesResponses = true;
   await fire("submit");
@@ -65,7 +65,7 @@ it.each([
   ["returns a 400", () => new Response(null, { status: 400 })],
   ["returns a 500", () => new Response(null, { status: 500 })],
   ["throws", () => expect.unreachable()],
-])("doesn't suggest a retry if the handler %s, because a retry can't succeed", async (_, failure) => {
+])("the double-click sample says it couldn't confirm the order and keeps the form visible if the handler %s", async (_, failure) => {
   const { form, output, fire } = openPage(failure);
   for (const _click of [1, 2]) {
     await fire("submit");
@@ -73,7 +73,7 @@ it.each([
   }
 });
 
-it("suggests a retry after a network error, or while the first click is in progress", async () => {
+it("the double-click sample suggests a retry after a network error or while the first click is in progress", async () => {
   const { state, output, fire } = openPage();
   state.losesResponses = true;
   await fire("submit");
@@ -88,8 +88,8 @@ it("suggests a retry after a network error, or while the first click is in progr
   await Promise.all(clicks);
 });
 
-onEveryEngine("the Server Action", (f) => {
-  it("rejects a file as the key, because all files would map to the same key", async () => {
+onEveryEngine("the double-click guide's Server Action", (f) => {
+  it("rejects a File as the idempotency key, because all files would map to the same key", async () => {
     vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
     vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
     const log = vi.spyOn(console, "log").mockImplementation(() => {});

@@ -21,12 +21,12 @@ const migration = /`(\{ "tag".*?)`/.exec(page)?.[1];
 const mount = /`(if \(new URL.*?)`/.exec(page)?.[1];
 const withMigration = shown("wrangler.jsonc").replace(/"exports".*/, `"migrations": [${migration}]`);
 
-describe("the guide", { timeout: 120_000 }, () => {
+describe("the Durable Object guide", { timeout: 120_000 }, () => {
   it.each([
     ["exports", "wrangler.jsonc", shown("wrangler.jsonc")],
     ["exports", "wrangler.toml", OWN_TOML + shown("holdfast.toml")],
     ["migrations", "wrangler.jsonc", withMigration],
-  ])("with %s in %s, the cron and the webhook run once", async (_, file, configuration) => {
+  ])("the cron job and the webhook each run once if the class is declared with %s in %s", async (_, file, configuration) => {
     const project = await createProject({ ...filesOf("src/index.ts"), [file]: configuration });
     const { host, log } = await startWranglerDev(project);
 
@@ -45,7 +45,7 @@ describe("the guide", { timeout: 120_000 }, () => {
     ]);
   });
 
-  it("its route shows and repairs locks, jobs and keys, and only with the secret", async () => {
+  it("the admin route requires the secret, and inspects and repairs locks, jobs, and once() keys", async () => {
     // Sets up a stuck lock, a key that runs until the route is asked to forget it, and a failing key.
     const trouble = `
       const options = { store: durableObjectStore(env.HOLDFAST), waitUntil: (work) => ctx.waitUntil(work) };
@@ -127,7 +127,7 @@ describe("the guide", { timeout: 120_000 }, () => {
     );
   });
 
-  it("its route runs only an occurrence that the job has, and shares it with the trigger", async () => {
+  it("the admin route runs only known occurrences and shares their lock and history with the Cron Trigger", async () => {
     const controls = `
       if (request.url.endsWith("/mail")) {
         mail = await request.json();
@@ -219,19 +219,19 @@ describe("the guide", { timeout: 120_000 }, () => {
     expect((await history()).missed).not.toContain(missed);
   });
 
-  it("its webhook rejects an ID that isn't a string, which different events would share as a key", async () => {
+  it("the webhook returns 400 if the event ID is missing, empty, or not a string", async () => {
     const { host } = await startWranglerDev(await createProject(filesOf("wrangler.jsonc", "src/index.ts")));
     for (const body of ['{"id":{"value":1}}', '{"id":true}', '{"id":""}', "{}", "null"])
       expect((await fetch(`http://${host}/webhook`, { method: "POST", body })).status, body).toBe(400);
   });
 
-  it("its test of that Worker passes in Node", async () => {
+  it("the sample Worker's unit test passes in Node", async () => {
     const project = await createProject(filesOf("src/index.ts", "src/index.test.js"));
     const { stdout } = await execute(process.execPath, ["node_modules/vitest/vitest.mjs", "run"], project);
     expect(stdout).toContain("1 passed");
   });
 
-  it("a framework's route uses the class of a second Worker, and says so while that is not running", async () => {
+  it("a framework route uses a second Worker's Durable Object, and explains the error if that Worker is down", async () => {
     const project = await createProject({
       ...filesOf("holdfast/index.js", "holdfast/wrangler.jsonc"),
       "wrangler.jsonc": `{ "name": "shop", "compatibility_date": "2026-11-02", ${shown("binding.jsonc")} }`,
@@ -254,7 +254,7 @@ describe("the guide", { timeout: 120_000 }, () => {
     await vi.waitFor(async () => expect(await call()).toMatch(/^fencing token \d{16}$/m), PATIENCE);
   });
 
-  it("a move to another namespace repeats no key and shares no lock, also while two deployments run", async () => {
+  it("migrating namespaces runs each key once and keeps locks exclusive while two deployments overlap", async () => {
     const project = await createProject({
       ...filesOf("wrangler.jsonc", "src/move.ts"),
       "src/index.ts": `
@@ -316,7 +316,7 @@ describe("the guide", { timeout: 120_000 }, () => {
     expect([await call("once/old/last"), await call("once/new/last")]).toEqual([61, 62]);
   });
 
-  it("a binding that is wrapped for a location takes locks", async () => {
+  it("a store with a location-specific binding can acquire a lock", async () => {
     const project = await createProject({
       ...filesOf("wrangler.jsonc", "src/location.ts"),
       "src/index.ts": `

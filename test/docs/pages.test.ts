@@ -43,13 +43,13 @@ it.each(pages)("every link in %s leads to an existing file and heading", async (
 
 const read = (file: string) => readFileSync(join(ROOT, file), "utf8");
 
-it("no page installs the package from a registry that does not have it, or from a placeholder", () => {
+it("no page tells readers to install the package from a placeholder URL, or from npm before it's published", () => {
   const isPublished = !read("README.md").includes("<!-- until published -->");
   const wrong = isPublished ? /<URL/ : /(?:install|add) holdfast(?!@file)|<URL/;
   expect(pages.filter((page) => wrong.test(read(page)))).toEqual([]);
 });
 
-it("no page has an empty block where a measurement writes its results", () => {
+it("no page has an empty benchmark results block", () => {
   const empty = pages.flatMap((page) =>
     [...read(page).matchAll(/<!-- bench: (\S+) -->\s*<!-- \/bench -->/g)].map(
       ([, name]) => `${page}: ${name}`,
@@ -64,7 +64,7 @@ const namingSources = ["benchmarks", "checking", "glossary", "quorum-tokens", "r
 );
 
 it.each(["CONTRIBUTING.md", "RELEASING.md", "ARCHITECTURE.md", ...namingSources])(
-  "every path that %s names exists",
+  "every repository path mentioned in %s exists",
   (page) => {
     const paths = read(page).match(/(?<=`)(?:packages|test|tools|docs|apps|scripts)\/[\w./-]+(?=`)/g) ?? [];
     expect(paths).not.toEqual([]);
@@ -72,7 +72,7 @@ it.each(["CONTRIBUTING.md", "RELEASING.md", "ARCHITECTURE.md", ...namingSources]
   },
 );
 
-it("the changelog describes the version in package.json", () => {
+it("the changelog has a section for the version in package.json", () => {
   expect(read("CHANGELOG.md")).toContain(`\n## ${JSON.parse(read("package.json")).version}\n`);
 });
 
@@ -81,7 +81,7 @@ const published = globSync(["package.json", "packages/*/package.json"], { cwd: R
   .filter((manifest) => !manifest.private)
   .map(({ name }) => name);
 
-it("every changeset names only published packages, since a release fails for others", () => {
+it("changesets list only published packages", () => {
   const named = globSync(".changeset/*.md", { cwd: ROOT }).flatMap((file) =>
     [...read(file).matchAll(/^"(.+)": (?:major|minor|patch)$/gm)].map(([, name]) => ({ file, name })),
   );
@@ -94,7 +94,7 @@ const excerpts = [...platforms, "docs/guides/one-editor.md"].flatMap((page) =>
 );
 
 describe("docs/start/platforms and docs/guides/cron", () => {
-  it.each(excerpts)("show the current code of $note in $document", ({ note, code }) => {
+  it.each(excerpts)("the excerpt of $note in $document matches the source file", ({ note, code }) => {
     const source = read(note);
     const atAnyDepth = Array.from({ length: 9 }, (_, depth) => code.replace(/^(?=.)/gm, "  ".repeat(depth)));
     expect(
@@ -103,7 +103,7 @@ describe("docs/start/platforms and docs/guides/cron", () => {
     ).toBe(true);
   });
 
-  it("link all code of the examples", () => {
+  it("the pages link to every source file of the example apps", () => {
     const sources = globSync(["examples/*/{src,app}/**/*.ts", "examples/*/{main,server,cron}.ts"], {
       cwd: ROOT,
     });
@@ -112,7 +112,7 @@ describe("docs/start/platforms and docs/guides/cron", () => {
 });
 
 describe("blocksOf", () => {
-  it("finds the code directly below a comment", () => {
+  it("returns each code block that directly follows a marker comment", () => {
     const markdown =
       "text\n\n<!-- test -->\n```ts\na;\n\nb;\n```\n\n```ts\nnot marked\n```\n\n<!-- test prints: 3 of 4 -->\n```sh\nc\n```\n";
     expect(blocksOf("test", "x.md", markdown)).toEqual([
@@ -122,11 +122,11 @@ describe("blocksOf", () => {
   });
 
   it.each([
-    ["a blank line in between", "<!-- test -->\n\n```ts\nx\n```\n"],
-    ["a language that cannot run", "<!-- test -->\n```json\n{}\n```\n"],
-    ["no block", "<!-- test -->\ntext\n"],
-    ["a misspelt comment", "<!-- test print: 3 -->\n```ts\nx\n```\n"],
-  ])("throws for a comment with a mistake: %s", (_mistake, markdown) => {
+    ["a blank line before the code block", "<!-- test -->\n\n```ts\nx\n```\n"],
+    ["a code block in a language that can't be run", "<!-- test -->\n```json\n{}\n```\n"],
+    ["no code block", "<!-- test -->\ntext\n"],
+    ["a misspelled keyword", "<!-- test print: 3 -->\n```ts\nx\n```\n"],
+  ])("throws if a marker comment has %s", (_mistake, markdown) => {
     expect(() => blocksOf("test", "x.md", markdown)).toThrow(/^x\.md: /);
   });
 });

@@ -13,7 +13,7 @@ const POLL_URL = "https://feeds.test/poll";
 const SECRET = "0123456789abcdef";
 const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
-onEveryEngine("a frequent poll", (f) => {
+onEveryEngine("the cron guides' polling sample", (f) => {
   let polls: number;
   /** The start of the current minute, which is 58 seconds old when a test begins. */
   let minute: number;
@@ -49,7 +49,7 @@ onEveryEngine("a frequent poll", (f) => {
     { platform: "Cloudflare", deliver: trigger },
     { platform: "Vercel", deliver: () => request(`Bearer ${SECRET}`) },
   ])("on $platform", ({ deliver }) => {
-    it("runs each minute once, even if the duplicate arrives in the next minute", async () => {
+    it("polls once per minute, even if a duplicate delivery arrives in the next minute", async () => {
       for (const count of [1, 2, 3]) {
         await deliver(minute);
         await sleep(5000);
@@ -61,20 +61,20 @@ onEveryEngine("a frequent poll", (f) => {
       }
     });
 
-    it("doesn't hide an invalid token", async () => {
+    it("rejects with the code unauthorized and doesn't poll if the Redis token is invalid", async () => {
       vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", "another-token");
       await expect(deliver(minute)).rejects.toMatchObject({ code: "unauthorized" });
       expect(polls).toBe(0);
     });
   });
 
-  it("on Cloudflare, two triggers in the same minute both run", async () => {
+  it("polls for both of two different Cloudflare triggers in the same minute", async () => {
     await trigger(minute);
     await trigger(minute, "*/1 * * * *");
     expect(polls).toBe(2);
   });
 
-  it("on Vercel, a request without the secret doesn't claim the run, even if no secret is set", async () => {
+  it("returns 401 on Vercel without using up the minute's run if the secret is wrong or CRON_SECRET is unset", async () => {
     expect((await request("Bearer another")).status).toBe(401);
     vi.stubEnv("CRON_SECRET", undefined);
     for (const header of ["Bearer undefined", "Bearer ", ""])

@@ -12,7 +12,7 @@ function measured(table: string, row: string): number[][] {
   return figuresOf(lines.find((line) => line.startsWith(`| ${row}`)) ?? "");
 }
 
-it("the README's comparison has the figures of the benchmarks", () => {
+it("the README's comparison table matches the figures in benchmarks.md", () => {
   const [table = ""] = /^\|.*@upstash\/lock.*\n(\|.*\n)+/m.exec(read("README.md")) ?? [];
   const stated = table
     .split("\n")

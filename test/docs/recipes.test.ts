@@ -21,7 +21,7 @@ const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 const LAMBDA_EXAMPLE = join(import.meta.dirname, "../../examples/aws-lambda/src/handler.ts");
 const HOUR_MS = 3_600_000;
 
-onEveryEngine("recipes", (f) => {
+onEveryEngine("the guides' code samples", (f) => {
   let loads = 0;
   const load = (recipe: string) => loadFile(path(recipe));
   /** Loads a module as a separate process would, with database credentials in the environment. */
@@ -39,7 +39,7 @@ onEveryEngine("recipes", (f) => {
     return () => f.gateway.faults.clear();
   }
 
-  it("a token is fetched once for all callers, and again a minute before it expires", async () => {
+  it("an access token is fetched once for all callers and refreshed a minute before it expires", async () => {
     const processes = [await load("token.ts"), await load("token.ts")];
     let fetched = 0;
     const refresh = () => sleep(500).then(() => ({ access_token: `token-${++fetched}`, expires_in: 3600 }));
@@ -52,7 +52,7 @@ onEveryEngine("recipes", (f) => {
     expect(await ask()).toEqual(Array(4).fill("token-2"));
   });
 
-  it("a revoked token is refreshed once, although its 401s arrive one after the other", async () => {
+  it("a revoked access token is refreshed only once, even if callers get their 401s at different times", async () => {
     const processes = [await load("token.ts"), await load("token.ts")];
     await f.gateway.command("DEL", "holdfast:{once:token:crm}:task");
     let [fetched, refused] = [0, 0];
@@ -70,7 +70,7 @@ onEveryEngine("recipes", (f) => {
     expect({ refused, fetched }).toEqual({ refused: 6, fetched: 2 });
   });
 
-  it("a server that stops during a refresh still saves both tokens", async () => {
+  it("a server that shuts down during a token refresh still saves the access and refresh tokens", async () => {
     const [{ once, accessToken }, successor] = [await load("token.ts"), await load("token.ts")];
     await f.gateway.command("DEL", "holdfast:{once:token:crm}:task");
     const [{ locks }, key] = [f.client(), f.name()];
@@ -89,7 +89,7 @@ onEveryEngine("recipes", (f) => {
     expect(refresh).toHaveBeenCalledOnce();
   });
 
-  it("a server that stops during a slow refresh saves the rotated token, and its successor needs no refresh", async () => {
+  it("a server that shuts down during a slow refresh saves the rotated token, so the next server doesn't refresh", async () => {
     const [stopping, successor] = [await load("rotating-token.ts"), await load("rotating-token.ts")];
     await f.gateway.command("DEL", "holdfast:{once:token:crm}:task");
     await f.gateway.command("SET", "crm:refresh-token", "1");
@@ -109,7 +109,7 @@ onEveryEngine("recipes", (f) => {
     ]);
   });
 
-  it("a rotated token that the database has refused is used for the next refresh", async () => {
+  it("a rotated refresh token is used for the next refresh even if the database failed to save it", async () => {
     const { accessToken } = await load("rotating-token.ts");
     await f.gateway.command("DEL", "holdfast:{once:token:crm}:task");
     await f.gateway.command("SET", "crm:refresh-token", "1");
@@ -130,7 +130,7 @@ onEveryEngine("recipes", (f) => {
     expect(await f.gateway.command("GET", "crm:refresh-token")).toBe("3");
   });
 
-  it("the refresh token stays in use if the provider sends no new one", async () => {
+  it("the existing refresh token is reused if the provider doesn't return a new one", async () => {
     const { accessToken, once } = await load("rotating-token.ts");
     await f.gateway.command("SET", "crm:refresh-token", "1");
     for (const _ of [1, 2]) {
@@ -141,7 +141,7 @@ onEveryEngine("recipes", (f) => {
     }
   });
 
-  it("each device of a user keeps its own session, and a request with the old cookie gets the new one", async () => {
+  it("each device's session is refreshed separately, and a request with the old cookie gets the new cookie", async () => {
     const processes = [await load("cookie-token.ts"), await load("cookie-token.ts")];
     // Hashing takes real time, which virtual time doesn't wait for.
     const digest = vi.spyOn(crypto.subtle, "digest");
@@ -170,8 +170,8 @@ onEveryEngine("recipes", (f) => {
     await expect(visit(undefined)).rejects.toThrow("no session");
   });
 
-  describe("a slot during checkout", () => {
-    it("is granted to one of five calls of its user, and to nobody else until the user is freed", async () => {
+  describe("a slot reserved during checkout", () => {
+    it("is granted once for five concurrent calls by one user, and blocks other users until released", async () => {
       const [one, other] = [await load("slots.ts"), await load("slots.ts")];
       const [slot, second, ann, bob] = [f.name(), f.name(), f.name(), f.name()];
       const answers = await Promise.all([one, other, one, other, one].map(({ hold }) => hold(slot, ann)));
@@ -186,7 +186,7 @@ onEveryEngine("recipes", (f) => {
       expect([await one.hold(slot, bob), await one.hold(second, bob)]).toEqual(["granted", "granted"]);
     });
 
-    it("expires although its user asks again, and is then not freed for that user", async () => {
+    it("expires even if its user asks again, and that user can't release the next holder's reservation", async () => {
       const [{ hold, freeAll }, slot, ann, bob] = [await load("slots.ts"), f.name(), f.name(), f.name()];
       await hold(slot, ann);
       await sleep(9 * 60_000);
@@ -198,7 +198,7 @@ onEveryEngine("recipes", (f) => {
     });
   });
 
-  it("a queue's message outlasts an outage of half an hour, and has a dead letter queue after that", async () => {
+  it("the queue consumer retries for over 30 minutes during an outage and has a dead letter queue", async () => {
     vi.doMock("cloudflare:workers", () => ({ env: process.env, waitUntil() {} }));
     const logged = vi.spyOn(console, "error").mockImplementation(() => {});
     onTestFinished(() => {
@@ -213,7 +213,7 @@ onEveryEngine("recipes", (f) => {
     expect(settings).toHaveProperty("dead_letter_queue");
   });
 
-  it("the example for Lambda answers in time if an outage begins during its work", async () => {
+  it("the AWS Lambda example responds before its timeout if an outage begins while it's running", async () => {
     const toDatabase = fetch;
     vi.stubEnv("PAYMENTS_URL", "https://payments.test");
     vi.stubGlobal("fetch", async (url: string, init: RequestInit) => {
@@ -227,7 +227,7 @@ onEveryEngine("recipes", (f) => {
     expect(await Promise.race([answer, sleep(6000)])).toMatchObject({ statusCode: 200 });
   });
 
-  it("a page is rendered once for concurrent callers, and by each of them during an outage", async () => {
+  it("a cached page is rendered once for concurrent callers, but once per caller during an outage", async () => {
     const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
     onTestFinished(() => warn.mockRestore());
     const processes = [await load("cached-page.ts"), await load("cached-page.ts")];
@@ -246,7 +246,7 @@ onEveryEngine("recipes", (f) => {
     expect(render).toHaveBeenCalledTimes(3);
   });
 
-  it("one of two candidates leads before an outage of three minutes, none during it, and one after it", async () => {
+  it("leader election has one leader before a three-minute outage, none during it, and one after it", async () => {
     const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
     onTestFinished(() => warn.mockRestore());
     const stop = new AbortController();
@@ -273,7 +273,7 @@ onEveryEngine("recipes", (f) => {
     expect(after[0]).toBeGreaterThan(before[0] ?? Number.NaN);
   });
 
-  it("only the last call of each burst runs, also if the burst lasts longer than the quiet time", async () => {
+  it("debounce runs only the last call of each burst, even if the burst outlasts the debounce delay", async () => {
     const [processes, name] = [[await load("debounce.ts"), await load("debounce.ts")], f.name()];
     const ran: number[] = [];
     const calls = [0, 400, 800, 1200, 1600, 5000, 5300].map(async (atMs, i) => {
@@ -284,7 +284,7 @@ onEveryEngine("recipes", (f) => {
     expect(ran).toEqual([1600, 5300]);
   });
 
-  it("only the last of 40 calls within the quiet time runs", async () => {
+  it("debounce runs only the last of 40 calls made within the debounce delay", async () => {
     const [{ debounce }, name] = [await load("debounce.ts"), f.name()];
     const ran: number[] = [];
     const calls = Array.from({ length: 40 }, async (_, i) => {
@@ -295,7 +295,7 @@ onEveryEngine("recipes", (f) => {
     expect(ran).toEqual([39]);
   });
 
-  it("20 calls to a partner keep 5 bodies streaming at most", async () => {
+  it("callPartner streams at most 5 response bodies at a time for 20 concurrent calls", async () => {
     const { callPartner } = await load("partner.ts");
     const [streaming, toDatabase] = [{ now: 0, most: 0 }, fetch];
     const slowBody = () =>
@@ -315,7 +315,7 @@ onEveryEngine("recipes", (f) => {
     expect(streaming.most).toBe(5);
   });
 
-  it("a forwarded event stream releases its permit if the client disconnects before the partner responds", async () => {
+  it("forwardEvents releases its semaphore permit if the client disconnects before the upstream API responds", async () => {
     const { forwardEvents } = await load("partner.ts");
     const toDatabase = fetch;
     let client = new AbortController();
@@ -334,7 +334,7 @@ onEveryEngine("recipes", (f) => {
     }
   });
 
-  it("a forwarded event stream holds a permit until its client disconnects or the partner fails", async () => {
+  it("forwardEvents holds a semaphore permit until the client disconnects or the upstream request fails", async () => {
     const { forwardEvents } = await load("partner.ts");
     const [cancel, toDatabase] = [vi.fn(), fetch];
     vi.stubGlobal("fetch", async (url: string, init: RequestInit) => {

@@ -25,7 +25,7 @@ it("every public name, method and option has JSDoc", () => {
   expect([...new Map(missing.map(({ place, name }) => [place, `${place} ${name}`])).values()]).toEqual([]);
 });
 
-it("has every public name, method and option", () => {
+it("the API reference includes every public name, method, and option", () => {
   const pages = globSync("docs/reference/api/*.md", { cwd: ROOT }).map(read).join("\n");
   const described = new Set([...pages.matchAll(/^(?:### |- )`+ ?(?:\w+\.)?(\w+)/gm)].map(([, name]) => name));
   // Union and intersection members appear in the type's code block.
@@ -36,13 +36,13 @@ it("has every public name, method and option", () => {
   expect(missing.map(({ name }) => name)).toEqual([]);
 });
 
-it("no heading stands empty, and no type hides its values behind a table of the source", () => {
+it("the API reference has no empty sections and no types defined by `typeof` an internal constant", () => {
   const pages = globSync("docs/reference/api/*.md", { cwd: ROOT }).map(read).join("\n");
   expect(pages.match(/^### .*(?=\n\n(?:#|Types: ))/gm)).toBeNull();
   expect(pages.match(/.*(?:keyof typeof [A-Z_]+|\(typeof [A-Z_]+\)\[number\]).*/g)).toBeNull();
 });
 
-it("a link whose text is a name leads to the heading of that name, or of the type that has it", () => {
+it("each link to an API name points to the heading for that name or its parent type", () => {
   const links = globSync(["README.md", "docs/**/*.md"], { cwd: ROOT }).flatMap((page) =>
     [...read(page).matchAll(/\[`([\w.]+)(?:\(\))?`\]\(([^)#]+)#?([^)]*)\)/g)]
       .map(([, name = "", path = "", anchor = ""]) => ({

@@ -27,8 +27,8 @@ const documents = await Promise.all(
 );
 const marked = documents.filter(({ snippets, files }) => snippets.length + files.size > 0);
 
-describe("snippets", { timeout: 60_000 }, () => {
-  it("exist", () => {
+describe("code snippets in the docs", { timeout: 60_000 }, () => {
+  it("are found in README.md", () => {
     expect(marked.map(({ document }) => document)).toContain("README.md");
   });
 
@@ -48,13 +48,13 @@ describe("snippets", { timeout: 60_000 }, () => {
       },
     );
 
-    it.each(snippets)("line $line ($language) runs", async (snippet) => {
+    it.each(snippets)("the snippet at line $line ($language) runs and prints any documented output", async (snippet) => {
       expect(await reader.run(snippet, folder)).toContain(snippet.note);
     });
 
     const apps = new Set([...files.keys()].map((path) => path.split("/")[0]));
     it.each(Object.entries(RUNNERS).filter(([name]) => apps.has(name)))(
-      "the tests of the app %s pass without the reader's database",
+      "the %s sample app's tests pass without writing to the configured database",
       { timeout: 120_000 },
       async (name, prepare) => {
         const app = join(folder, name);

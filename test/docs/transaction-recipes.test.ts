@@ -29,7 +29,7 @@ describe("the unit test in the transactions guide", async () => {
   await import(write("credit-test.ts", unitTest?.code ?? ""));
 });
 
-onEveryEngine("the guides' updates and transactions", (f) => {
+onEveryEngine("the guides' update and transaction samples", (f) => {
   async function load(guide: string, name: string) {
     vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
     vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
@@ -41,7 +41,7 @@ onEveryEngine("the guides' updates and transactions", (f) => {
     return (await import(`${moduleWith(guide, name)}?${f.name()}`))[name];
   }
 
-  it("do not overdraw an account together", async () => {
+  it("don't overdraw an account if a withdrawal and a transfer run concurrently", async () => {
     const transfer = await load("transactions", "transfer");
     const withdraw = await load("update", "withdraw");
     for (let round = 0; round < 5; round++) {
@@ -51,7 +51,7 @@ onEveryEngine("the guides' updates and transactions", (f) => {
     }
   });
 
-  it.each([19.5, -10, 0, Number.NaN])("reject the amount %d", async (cents) => {
+  it.each([19.5, -10, 0, Number.NaN])("reject the amount %d because it isn't a positive integer", async (cents) => {
     const transfer = await load("transactions", "transfer");
     const credit = await load("transactions", "credit");
     const withdraw = await load("update", "withdraw");
@@ -73,11 +73,11 @@ onEveryEngine("the guides' updates and transactions", (f) => {
     ["transactions", "mayTry", [undefined]],
     ["stores", "sell", [undefined]],
     ["migrating/own-lock", "welcome", [undefined]],
-  ])("reject a missing ID: %s, %s", async (guide, name, args) => {
+  ])("reject a missing ID (guide %s, function %s)", async (guide, name, args) => {
     await expect((await load(guide, name))(...args)).rejects.toThrow("required");
   });
 
-  it("never credit a payment twice, wherever the database stops the script", async () => {
+  it("never credit a payment twice, no matter where the Redis script is interrupted", async () => {
     const credit = await load("transactions", "credit");
     const outcomes = new Set<string>();
     for (let afterCalls = 0; afterCalls < 30; afterCalls++) {

@@ -6,7 +6,7 @@ import { modulesOf } from "./page-modules.ts";
 const { write } = modulesOf([]);
 
 onEveryEngine("the Web Locks sample", (f) => {
-  it("runs right after the README's sample, whose lock is a different kind", async () => {
+  it("runs immediately after the README's sample without a lock conflict", async () => {
     vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
     vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
     vi.stubGlobal("navigator", {});

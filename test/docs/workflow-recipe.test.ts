@@ -28,7 +28,7 @@ const step = {
   },
 };
 
-onEveryEngine("a Workflow", (f) => {
+onEveryEngine("the Cloudflare Workflows sample", (f) => {
   let loads = 0;
   let subrequests = 0;
   /** Returns the importer's response statuses: `statuses`, then 200. */
@@ -52,7 +52,7 @@ onEveryEngine("a Workflow", (f) => {
     return answers;
   }
 
-  it("outlasts the lease of one that died", async () => {
+  it("waits for a crashed instance's lease to expire and then runs", async () => {
     await f.client().locks.acquire("import", { ttlMs: 600_000 });
     expect(await runImport("after-a-dead-one")).toEqual([200]);
   });
@@ -65,11 +65,11 @@ onEveryEngine("a Workflow", (f) => {
     expect(subrequests).toBeLessThanOrEqual(50);
   });
 
-  it.each(["run-7", "0 * * * *-1795256582000"])("may have the id %s", async (id) => {
+  it.each(["run-7", "0 * * * *-1795256582000"])("runs with the instance ID %s", async (id) => {
     expect(await runImport(id)).toEqual([200]);
   });
 
-  it("does not share its lease with another Workflow's instance of the same id", async () => {
+  it("doesn't share a lease with another Workflow's instance that has the same ID", async () => {
     const fences: unknown[] = [];
     const neverUnlocking: typeof step = {
       async do(name, ...rest) {
@@ -84,11 +84,11 @@ onEveryEngine("a Workflow", (f) => {
     expect(new Set(fences).size).toBe(2);
   });
 
-  it("repeats an import that was refused", async () => {
+  it("retries the import after a 500 response", async () => {
     expect(await runImport("refused-at-first", [500])).toEqual([500, 200]);
   });
 
-  it("keeps its lease if the result of the first step is lost", async () => {
+  it("gets the same lease back if the lock step is repeated", async () => {
     const twice: typeof step = {
       async do(name, ...rest) {
         const result = await step.do(name, ...rest);

@@ -15,20 +15,20 @@ afterEach(() => {
 it.each<[string, unknown, unknown, RegExp]>([
   ["a missing key", undefined, { forMs, store }, /key must be a string of 1 to 400/],
   ["an empty key", "", { forMs, store }, /key must be a string/],
-  ["a long key", "k".repeat(401), { forMs, store }, /key must be a string/],
-  ["no options", "key", undefined, /isFirst\(key, \{ forMs: 600_000 \}\)/],
-  ["a time in the place of the options", "key", forMs, /isFirst\(key, \{ forMs: 600_000 \}\)/],
-  ["no time", "key", { store }, /forMs must be a whole number of milliseconds/],
-  ["a time of 0", "key", { forMs: 0, store }, /forMs must be .* from 10 to 31622400000, not 0/],
-  ["an endless time", "key", { forMs: Number.POSITIVE_INFINITY, store }, /not Infinity/],
-  ["an option of locks", "key", { ttlMs: forMs, store }, /unknown isFirst option "ttlMs"; valid: forMs/],
-  ["a wrong namespace", "key", { forMs, store, namespace: "a b" }, /namespace must be/],
-  ["a wrong signal", "key", { forMs, store, signal: {} }, /signal must be an AbortSignal/],
+  ["a key over 400 characters", "k".repeat(401), { forMs, store }, /key must be a string/],
+  ["missing options", "key", undefined, /isFirst\(key, \{ forMs: 600_000 \}\)/],
+  ["a number instead of the options object", "key", forMs, /isFirst\(key, \{ forMs: 600_000 \}\)/],
+  ["a missing forMs", "key", { store }, /forMs must be a whole number of milliseconds/],
+  ["forMs: 0", "key", { forMs: 0, store }, /forMs must be .* from 10 to 31622400000, not 0/],
+  ["forMs: Infinity", "key", { forMs: Number.POSITIVE_INFINITY, store }, /not Infinity/],
+  ["the lock option ttlMs", "key", { ttlMs: forMs, store }, /unknown isFirst option "ttlMs"; valid: forMs/],
+  ["an invalid namespace", "key", { forMs, store, namespace: "a b" }, /namespace must be/],
+  ["an invalid signal", "key", { forMs, store, signal: {} }, /signal must be an AbortSignal/],
   ["store: undefined", "key", { forMs, store: undefined }, /isFirst needs a store/],
-  ["store and env", "key", { forMs, store, env: {} }, /"store" or "env", not both/],
-  ["an env without a database", "key", { forMs, env: {} }, /UPSTASH_REDIS_REST_URL/],
-  ["a quorum", "key", { forMs, store: quorumStore([1, 2, 3].map(nodeAt)) }, /Use a single-database store/],
-])("refuses %s before any request", async (_, key, options, message) => {
+  ["store and env together", "key", { forMs, store, env: {} }, /"store" or "env", not both/],
+  ["an env without database credentials", "key", { forMs, env: {} }, /UPSTASH_REDIS_REST_URL/],
+  ["a quorum store", "key", { forMs, store: quorumStore([1, 2, 3].map(nodeAt)) }, /Use a single-database store/],
+])("isFirst rejects %s without sending a request", async (_, key, options, message) => {
   await expect(isFirst(key as string, options as IsFirstOptions)).rejects.toMatchObject({
     code: "invalid-argument",
     message: expect.stringMatching(message),
@@ -36,7 +36,7 @@ it.each<[string, unknown, unknown, RegExp]>([
   expect(fetch).not.toHaveBeenCalled();
 });
 
-it("warns once of a key that was made from a missing value, without quoting the key", async () => {
+it("isFirst warns once if a key contains 'undefined', without logging the key", async () => {
   const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
   const options = { forMs, store: memoryStore() };
   expect(await isFirst("annulled", options)).toBe(true);
@@ -46,7 +46,7 @@ it("warns once of a key that was made from a missing value, without quoting the 
   expect(warn.mock.calls.join()).not.toContain("secret");
 });
 
-it("a wrapper of the memory store sees each request, and may repeat it", async () => {
+it("isFirst sends each request through a memory store wrapper and stays correct if the wrapper repeats it", async () => {
   const inner = memoryStore();
   const run = vi.fn<Store["run"]>((...request) => inner.run(...request).then(() => inner.run(...request)));
   const options = { forMs, store: { ...inner, run } };

@@ -16,18 +16,18 @@ const LOSSES: readonly FetchFault[] = [
 ];
 
 const OUTAGES: readonly [string, FetchFault, object][] = [
-  ["no connection", { action: "drop-request" }, { code: "unavailable" }],
-  ["no reply", { action: "hang" }, { code: "unavailable" }],
-  ["HTTP 503", { action: "status" }, { code: "unavailable" }],
-  ["a reply of another type", { action: "garbage", body: () => '{"result":null}' }, { code: "unavailable" }],
+  ["the connection fails", { action: "drop-request" }, { code: "unavailable" }],
+  ["the store never replies", { action: "hang" }, { code: "unavailable" }],
+  ["the store returns HTTP 503", { action: "status" }, { code: "unavailable" }],
+  ["the reply has an unexpected type", { action: "garbage", body: () => '{"result":null}' }, { code: "unavailable" }],
   [
-    "a used-up quota",
+    "the request quota is exhausted",
     { action: "status", status: 400, error: "ERR max requests limit exceeded. Limit: 500000" },
     { code: "refused", reason: "quota" },
   ],
 ];
 
-onEveryEngine("isFirst under faults", (f) => {
+onEveryEngine("isFirst with network and store faults", (f) => {
   /** Creates a store and preloads the script, so an injected fault hits the request that runs it. */
   async function connect(fetch?: typeof globalThis.fetch) {
     const network = faultyFetch(fetch);
@@ -38,7 +38,7 @@ onEveryEngine("isFirst under faults", (f) => {
   }
 
   it.each(LOSSES)(
-    "P3 after $action, the first call still gets true, and a duplicate false",
+    "P3 returns true for the first call and false for a duplicate despite the fault $action",
     async (fault) => {
       const { network, store } = await connect();
       const key = f.name();
@@ -64,11 +64,11 @@ onEveryEngine("isFirst under faults", (f) => {
     return isFirst(key, { forMs: 20, store });
   }
 
-  it("P3 a repetition that arrives after the time still gets true if no other call has come", async () => {
+  it("P3 returns true if a retry arrives after the key expired and no other call has claimed the key", async () => {
     expect(await repeatLate(f.name(), async () => {})).toBe(true);
   });
 
-  it("P3 it gets false if another call has become the first, whose time it leaves alone", async () => {
+  it("P3 returns false and keeps the key's TTL if another call claims the expired key before a retry arrives", async () => {
     const { store } = await connect();
     const key = f.name();
     const other = vi.fn(() => isFirst(key, { forMs, store }));
@@ -77,7 +77,7 @@ onEveryEngine("isFirst under faults", (f) => {
     expect(await f.gateway.command("PTTL", `holdfast:{${key}}:first`)).toBeGreaterThan(forMs / 2);
   });
 
-  it.each(OUTAGES)("rejects after %s, within 5 seconds", async (_, fault, error) => {
+  it.each(OUTAGES)("rejects within 5 seconds if %s", async (_, fault, error) => {
     const { network, store } = await connect();
     network.fail({ ...fault, times: Number.POSITIVE_INFINITY });
     const startedAt = performance.now();
@@ -85,7 +85,7 @@ onEveryEngine("isFirst under faults", (f) => {
     expect(performance.now() - startedAt).toBeLessThan(5100);
   });
 
-  it("rejects with the reason of its signal, and sends nothing if that is already aborted", async () => {
+  it("rejects with the signal's abort reason, and sends no request if the signal is already aborted", async () => {
     const { network, store } = await connect();
     const [controller, reason] = [new AbortController(), new Error("no longer needed")];
     const call = () => isFirst(f.name(), { forMs, store, signal: controller.signal });

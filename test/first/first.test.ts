@@ -18,7 +18,7 @@ onEveryEngine("isFirst", (f) => {
   const ttlOf = (key: string, namespace = "holdfast") =>
     f.gateway.command("PTTL", `${namespace}:{${key}}:first`);
 
-  it("one of many calls gets true, and each key and namespace has its own first", async () => {
+  it("returns true for exactly one of many concurrent calls, separately for each key and namespace", async () => {
     const key = f.name();
     const answers = await Promise.all(
       Array.from({ length: 10 }, () => isFirst(key, { forMs, store: newStore() })),
@@ -28,20 +28,20 @@ onEveryEngine("isFirst", (f) => {
     expect(await isFirst(key, { forMs, store: newStore(), namespace: "other" })).toBe(true);
   });
 
-  it("a duplicate neither prolongs nor shortens the time", async () => {
+  it("doesn't change the key's expiry on a duplicate call", async () => {
     const [key, store] = [f.name(), newStore()];
     await isFirst(key, { forMs, store });
     for (const otherMs of [10, 10 * forMs]) expect(await isFirst(key, { forMs: otherMs, store })).toBe(false);
     expect(await ttlOf(key)).toSatisfy((ms: number) => ms > forMs / 2 && ms <= forMs);
   });
 
-  it("after the time, the next call is the first again", async () => {
+  it("returns true again after forMs has elapsed", async () => {
     const [key, store] = [f.name(), newStore()];
     expect(await isFirst(key, { forMs: 50, store })).toBe(true);
     await vi.waitFor(async () => expect(await isFirst(key, { forMs, store })).toBe(true));
   });
 
-  it("takes one request, for which 2 commands are billed, or 3 for a duplicate", async () => {
+  it("sends one request, billed as 2 commands for the first call and 3 for a duplicate", async () => {
     const network = faultyFetch();
     const store = restStore({ url: f.gateway.url, token: TOKEN, fetch: network.fetch });
     async function price(key: string) {
@@ -58,7 +58,7 @@ onEveryEngine("isFirst", (f) => {
     expect(await price(key)).toEqual([1, 3]);
   });
 
-  it("a key is independent of the lock and the key of once with its name, and is in no list", async () => {
+  it("doesn't conflict with a lock or once() key of the same name, or appear in locks.list()", async () => {
     const [key, store] = [f.name(), newStore()];
     const locks = createLocks({ store });
     for (const name of [key, `once:${key}`]) expect(await isFirst(name, { forMs, store })).toBe(true);
@@ -69,7 +69,7 @@ onEveryEngine("isFirst", (f) => {
     expect(await isFirst(key, { forMs, store })).toBe(false);
   });
 
-  it("finds the database and the namespace in env, or in the variables of the process as they are at each call", async () => {
+  it("reads the database and namespace from the env option, or from process.env on every call", async () => {
     const key = f.name();
     expect(await isFirst(key, { forMs, env: { ...variables(), HOLDFAST_NAMESPACE: "of-env" } })).toBe(true);
     for (const [name, value] of Object.entries(variables())) vi.stubEnv(name, value);
@@ -82,7 +82,7 @@ onEveryEngine("isFirst", (f) => {
     await expect(isFirst(key, { forMs })).rejects.toMatchObject({ code: "unauthorized" });
   });
 
-  it("a batch of 500 calls stays within the 50 requests of a free Worker", async () => {
+  it("sends at most 50 requests, the Workers free plan limit, for 500 concurrent calls", async () => {
     const network = faultyFetch(globalThis.fetch);
     vi.stubGlobal("fetch", network.fetch);
     const env = variables();

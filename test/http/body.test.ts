@@ -21,9 +21,9 @@ const guard = idempotency({
 it.each([
   ["a real server", {}],
   // For apps with libraries that do not support the server's own Request and Response.
-  ["a server that leaves the global objects alone", { overrideGlobalObjects: false }],
+  ["a server with overrideGlobalObjects: false", { overrideGlobalObjects: false }],
 ])(
-  "with an Idempotency-Key, the handler can read the body, also if other middleware has read it, on %s",
+  "the handler can read the body after idempotency() and other middleware have read it, on %s",
   async (_which, options) => {
     const app = new Hono();
     app.post("/json", guard, async (c) => c.json(await c.req.json()));
@@ -81,11 +81,11 @@ const readsForm: MiddlewareHandler = async (c, next) => {
   await next();
 };
 
-describe("a repeated form is the same request, although its boundary differs", () => {
+describe("idempotency() gives identical forms the same fingerprint despite different multipart boundaries", () => {
   const slip = (text: string) => new File([text], "slip.txt", { type: "text/plain" });
   it.each([
-    ["read by the middleware first", []],
-    ["read before, for example for a CSRF token", [readsForm]],
+    ["if idempotency() reads the form first", []],
+    ["if earlier middleware, such as a CSRF check, already read the form", [readsForm]],
   ])("%s", async (_who, before) => {
     const { seen, send } = watched(...before);
     for (const body of [
@@ -103,7 +103,7 @@ describe("a repeated form is the same request, although its boundary differs", (
   });
 });
 
-it("if the body cannot be read again, the error says what to do", async () => {
+it("idempotency() throws an error that suggests c.req.json() if the body was consumed from c.req.raw", async () => {
   const { app, send } = watched(async (c, next) => {
     await c.req.raw.text();
     await next();
@@ -114,7 +114,7 @@ it("if the body cannot be read again, the error says what to do", async () => {
   );
 });
 
-onEveryEngine("a request that was refused before its handler began", (fixture) => {
+onEveryEngine("idempotency() when a request is rejected with a 4xx", (fixture) => {
   const idempotent = () => idempotency({ store: restStore({ url: fixture.gateway.url, token: TOKEN }) });
   const valid = validator("json", (order: { postcode: string }, c) =>
     /^\d{5}$/.test(order.postcode) ? order : c.json({ error: "postcode has five digits" }, 400),
@@ -139,12 +139,12 @@ onEveryEngine("a request that was refused before its handler began", (fixture) =
   };
 
   it.each<[string, () => Pick<Hono, "request">]>([
-    ["a validator behind it", () => new Hono().post("/orders", idempotent(), valid, take)],
-    ["a validator before it", () => new Hono().post("/orders", valid, idempotent(), take)],
+    ["a validator after idempotency()", () => new Hono().post("/orders", idempotent(), valid, take)],
+    ["a validator before idempotency()", () => new Hono().post("/orders", valid, idempotent(), take)],
     ["a validator that throws", () => new Hono().post("/orders", idempotent(), throwing, take)],
     ["a validator for all routes", everywhere],
     ["a mounted app with its own onError", mounted],
-  ])("can be corrected and sent with the same key: %s", async (_, create) => {
+  ])("accepts a corrected request with the same key after validation fails, with %s", async (_, create) => {
     const app = create();
     const headers = byAnn();
     const send = async (postcode: string) =>
@@ -157,7 +157,7 @@ onEveryEngine("a request that was refused before its handler began", (fixture) =
     ]);
   });
 
-  it("is another one than a refusal by the handler, which may have done something", async () => {
+  it("replays a 400 from the handler itself, which may have had side effects", async () => {
     let runs = 0;
     const part = new Hono().post("/orders", idempotent(), (c) => c.json({ run: ++runs }, 400));
     part.onError((_, c) => c.text("", 500));
@@ -176,7 +176,7 @@ onEveryEngine("a request that was refused before its handler began", (fixture) =
     ["POST", "/orders/:id{[0-9]+}", "POST", "/orders/:name"],
     ["ALL", "/orders/*", "POST", "*"],
   ])(
-    "is not that of a handler which takes next: %s %s, followed by %s %s",
+    "replays a 402 from a handler that declares next (route %s %s, followed by %s %s)",
     async (method, path, ...later) => {
       let runs = 0;
       const app = new Hono().on(method, path, idempotent(), (c, _next) => c.json({ run: ++runs }, 402));
@@ -189,15 +189,15 @@ onEveryEngine("a request that was refused before its handler began", (fixture) =
 
   const declined = () => Response.json({ declined: true }, { status: 402 });
   it.each<[string, Handler]>([
-    ["has no parameter", declined],
+    ["has no parameters", declined],
     ["has one parameter", (_c) => declined()],
-    ["takes next", (_c, _next) => declined()],
-    ["takes next and throws its 402", (_c, _next) => Promise.reject(new HTTPException(402))],
+    ["declares next", (_c, _next) => declined()],
+    ["declares next and throws a 402", (_c, _next) => Promise.reject(new HTTPException(402))],
     [
-      "takes next and fails, which onError calls a 409",
+      "declares next and throws an error that onError turns into a 409",
       (_c, _next) => Promise.reject(new Error("half done")),
     ],
-  ])("is not that of a handler which hides a later route and %s", async (_, respond) => {
+  ])("replays the response of a handler that shadows a later route and %s", async (_, respond) => {
     const charge = vi.fn();
     // A proxy preserves the function's parameter count.
     const handler = new Proxy(respond, {
@@ -231,7 +231,7 @@ onEveryEngine("a request that was refused before its handler began", (fixture) =
     [401, 201],
     [429, 201],
   ] as const)(
-    "other middleware is treated like a handler: after its %i, a change gets %i",
+    "treats a %i from other middleware like a handler's, so a changed request with the same key gets %i",
     async (status, then) => {
       const check: MiddlewareHandler = async (c, next) =>
         (await c.req.text()) === "bad" ? c.text("refused", status) : next();

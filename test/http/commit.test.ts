@@ -31,7 +31,7 @@ function callerOf(route: Route) {
   };
 }
 
-onEveryEngine("the run of a request", (fixture) => {
+onEveryEngine("idempotent() with commit() and nested wrappers", (fixture) => {
   const wrap = (handler: Route, options: Options = {}): Route =>
     idempotent(handler, { store: storeOf(current, fixture), ...options });
   const byUser: Options = { scope: (request) => request.headers.get("user") };
@@ -42,7 +42,7 @@ onEveryEngine("the run of a request", (fixture) => {
     return handler.mockImplementationOnce(() => new Promise(() => {}));
   }
 
-  it("cannot be committed where remember lets a crash free the key", async () => {
+  it("commit() throws invalid-argument if the remember option allows a rerun after a crash", async () => {
     const send = callerOf(wrap(async (request) => Response.json(commit(request)), SAFE_TO_REPEAT));
     await expect(send()).rejects.toMatchObject({
       code: "invalid-argument",
@@ -50,13 +50,13 @@ onEveryEngine("the run of a request", (fixture) => {
     });
   });
 
-  it("keeps a committed response that remember would not store", async () => {
+  it("a response is replayed after commit() even if the remember option wouldn't store it", async () => {
     const pay = vi.fn<Route>(async (request) => new Response(commit(request) ?? "declined", { status: 402 }));
     const send = callerOf(wrap(pay, { remember: ({ status }) => status !== 402 }));
     expect([await send(), await send(), pay.mock.calls.length]).toEqual(["402 declined", "402 declined", 1]);
   });
 
-  it("cannot be committed after its time is up", async () => {
+  it("commit() throws with the code 'lost' after lockAtMostForMs has elapsed", async () => {
     let refusal: unknown;
     async function pay(request: Request): Promise<Response> {
       await new Promise((resolve) => idempotentRun(request)?.signal.addEventListener("abort", resolve));
@@ -75,14 +75,14 @@ onEveryEngine("the run of a request", (fixture) => {
     [202, undefined],
     [400, "lost"],
     [429, "lost"],
-  ])("can be committed after a %i only if that has used up the key", async (status, code) => {
+  ])("commit() after a %i response succeeds only if that response didn't release the key", async (status, code) => {
     const pay = vi.fn<Route>(async () => new Response(null, { status }));
     await callerOf(wrap(pay))();
     const late = Promise.resolve(pay.mock.calls[0]?.[0] as Request).then(commit);
     expect(await late.catch((error) => error.code)).toBe(code);
   });
 
-  it.each(["before", "after"])("is not repeated if it commits %s it calls a wrapped route", async (order) => {
+  it.each(["before", "after"])("a handler isn't rerun if it calls commit() %s calling another wrapped route", async (order) => {
     const receipt = wrap(async () => new Response("receipt"), byUser);
     const checkout = vi.fn<Route>(async (request) => {
       if (order === "before") commit(request);
@@ -99,7 +99,7 @@ onEveryEngine("the run of a request", (fixture) => {
     expect(checkout).toHaveBeenCalledTimes(1);
   });
 
-  it("is not repeated if it commits after two wrapped routes", async () => {
+  it("a handler isn't rerun if it calls commit() after calling two wrapped routes", async () => {
     const steps = [1, 2].map((step) =>
       wrap(async () => new Response(`step ${step}`), { scope: () => `steps ${step}` }),
     );
@@ -116,9 +116,9 @@ onEveryEngine("the run of a request", (fixture) => {
   });
 
   it.each<[string, (steps: Route[], request: Request) => Promise<unknown>]>([
-    ["in turn", async ([reserve, pay], request) => [await reserve?.(request), await pay?.(request)]],
+    ["sequentially", async ([reserve, pay], request) => [await reserve?.(request), await pay?.(request)]],
     ["at once", (steps, request) => Promise.all(steps.map((step) => step(request)))],
-  ])("cannot be committed if its request is passed to two wrappers %s", async (how, pass) => {
+  ])("commit() throws if the same request is passed to two separate wrappers (%s)", async (how, pass) => {
     const paying = gate();
     const reserve = wrap(
       async () => {
@@ -138,14 +138,14 @@ onEveryEngine("the run of a request", (fixture) => {
     );
   });
 
-  it("can be committed if a request object is sent again after a refusal", async () => {
+  it("commit() succeeds if the same Request object is sent again after a 429", async () => {
     const pay = vi.fn<Route>(async (request) => new Response(commit(request) ?? "paid"));
     const route = wrap(pay.mockResolvedValueOnce(new Response(null, { status: 429 })));
     const request = new Request("http://app/pay", { method: "POST", headers: byAnn() });
     expect([(await route(request)).status, (await route(request)).status]).toEqual([429, 200]);
   });
 
-  it("is withheld in Hono too if another route has answered", async () => {
+  it("Hono's idempotency() doesn't replay a response that came from another wrapped route", async () => {
     const receipt = wrap(async () => new Response("receipt"), byUser);
     const app = new Hono().use(
       idempotency({ store: storeOf(current, fixture), scope: () => "everybody" }),
@@ -155,7 +155,7 @@ onEveryEngine("the run of a request", (fixture) => {
     expect([await send(), await send("bob")]).toEqual(["200 receipt", "409 answer-not-kept"]);
   });
 
-  it("is replayed to each caller if only the inner handler commits", async () => {
+  it("each user gets their own replayed response if only the inner, per-user handler calls commit()", async () => {
     const pay = vi.fn<Route>(async (request) => new Response(commit(request) ?? request.headers.get("user")));
     const send = callerOf(wrap(wrap(pay, byUser), { scope: () => "everybody" }));
     expect([await send(), await send("bob"), await send()]).toEqual(["200 ann", "200 bob", "200 ann"]);
@@ -165,7 +165,7 @@ onEveryEngine("the run of a request", (fixture) => {
   it.each([
     ["another route", "/receipt", "409 answer-not-kept", 1],
     ["a mounted app", "/pay", "200 receipt", 2],
-  ])("does not replay by its own scope what %s has answered", async (_, path, again, runs) => {
+  ])("the outer wrapper doesn't replay a per-user response from %s under its own broader scope", async (_, path, again, runs) => {
     const receipt = wrap(async () => new Response("receipt"), byUser);
     const checkout = vi.fn<Route>(({ method, headers }) =>
       receipt(new Request(`http://inner${path}`, { method, headers })),
@@ -175,33 +175,33 @@ onEveryEngine("the run of a request", (fixture) => {
   });
 
   const NESTS: [string, Options, Options][] = [
-    ["inner one, with the same scope", SAFE_TO_REPEAT, {}],
-    ["outer one, with the same scope", {}, SAFE_TO_REPEAT],
-    ["inner one, with another scope", SAFE_TO_REPEAT, byUser],
-    ["outer one, with another scope", {}, { ...SAFE_TO_REPEAT, ...byUser }],
+    ["inner wrapper, with the same scope", SAFE_TO_REPEAT, {}],
+    ["outer wrapper, with the same scope", {}, SAFE_TO_REPEAT],
+    ["inner wrapper, with a different scope", SAFE_TO_REPEAT, byUser],
+    ["outer wrapper, with a different scope", {}, { ...SAFE_TO_REPEAT, ...byUser }],
   ];
 
-  it.each(NESTS.slice(1))("can be committed if the stricter wrapper is the %s", async (_, outer, inner) => {
+  it.each(NESTS.slice(1))("a 503 is replayed after commit() if failures are stored by only the %s", async (_, outer, inner) => {
     const pay = vi.fn<Route>(async (request) => new Response(commit(request) ?? "busy", { status: 503 }));
     const send = callerOf(wrap(wrap(pay, inner), outer));
     expect([await send(), await send(), pay.mock.calls.length]).toEqual(["503 busy", "503 busy", 1]);
   });
 
-  it("cannot be committed under a wrapper with the same scope that repeats it after a crash", async () => {
+  it("commit() throws if an outer wrapper with the same scope allows a rerun after a crash", async () => {
     const route = wrap(async (request) => new Response(commit(request) ?? "paid"));
     await expect(callerOf(wrap(route, SAFE_TO_REPEAT))()).rejects.toThrow(
       /the outer one's "remember" applies/,
     );
   });
 
-  it.each(NESTS)("keeps a 500 if the stricter wrapper is the %s", async (_, outer, inner) => {
+  it.each(NESTS)("a 500 is replayed if failures are stored by only the %s", async (_, outer, inner) => {
     const pay = vi.fn<Route>(async () => new Response("broken", { status: 500 }));
     const send = callerOf(wrap(wrap(pay, inner), outer));
     expect([await send(), await send(), pay.mock.calls.length]).toEqual(["500 broken", "500 broken", 1]);
   });
 
   it.each(NESTS)(
-    "is not repeated after a cut-off if the stricter wrapper is the %s",
+    "a handler that exceeds lockAtMostForMs isn't rerun if failures are stored by only the %s",
     async (_, outer, inner) => {
       const pay = stuckAtFirst();
       const brief = { lockAtMostForMs: 1000, waitMs: 10_000 };
@@ -215,7 +215,7 @@ onEveryEngine("the run of a request", (fixture) => {
     },
   );
 
-  it("keeps a commit that comes after timeoutMs", async () => {
+  it("commit() still takes effect if it's called after timeoutMs", async () => {
     const { opened, open } = gate();
     const pay = vi.fn<Route>(async (request) => {
       await opened;
@@ -234,14 +234,14 @@ onEveryEngine("the run of a request", (fixture) => {
     ["true", true, "401 caller-unknown"],
     ["an object", new Map([["id", 7]]), "401 caller-unknown"],
     ["Infinity", Number.POSITIVE_INFINITY, "401 caller-unknown"],
-  ])("needs a scope that is text or a number: %s", async (_, caller, answer) => {
+  ])("the scope function's result is accepted only if it's a string, finite number, or bigint: %s", async (_, caller, answer) => {
     using _warn = vi.spyOn(console, "warn").mockImplementation(() => {});
     expect(await callerOf(wrap(async () => new Response("paid"), { scope: () => caller as string }))()).toBe(
       answer,
     );
   });
 
-  it("stores no copy of a cookie", async () => {
+  it("a replayed response omits Set-Cookie and any header that repeats the cookie", async () => {
     const cookie = "session=s3cret; Path=/";
     const cookies = { "set-cookie": cookie, "x-middleware-set-cookie": cookie, "x-session": cookie };
     const others = { "x-cookie-consent": "yes", location: "/orders/1" };

@@ -6,7 +6,7 @@ import { onEveryEngine } from "../support/fixture.ts";
 import { current, storeOf } from "../support/mixed-versions.ts";
 import { byAnn, told } from "./app.ts";
 
-onEveryEngine("a key whose response has asked for a correction", (fixture) => {
+onEveryEngine("idempotent() when a changed request reuses a key", (fixture) => {
   const newOnce = () => createOnce({ store: storeOf(current, fixture) });
 
   /** A route that confirms any code except "wrong". All requests use the same key. */
@@ -25,7 +25,7 @@ onEveryEngine("a key whose response has asked for a correction", (fixture) => {
   const withStatus = (status: number) => () => new Response(null, { status, headers: { location: "/new" } });
 
   it.each([400, 422, 307, 308])(
-    "replays a %i, before and after a corrected request has run",
+    "runs the corrected request after a %i, and still replays that status for the original request",
     async (status) => {
       const { send, runs } = route(withStatus(status));
       const statuses: number[] = [];
@@ -37,13 +37,13 @@ onEveryEngine("a key whose response has asked for a correction", (fixture) => {
     },
   );
 
-  it.each([200, 303, 402, 404, 500])("stays used after a %i", async (status) => {
+  it.each([200, 303, 402, 404, 500])("returns 422 key-reused if the first response was a %i", async (status) => {
     const { send, runs } = route(withStatus(status));
     await send("wrong");
     expect([await told(await send("right")), runs]).toEqual(["422 key-reused", ["wrong"]]);
   });
 
-  it("stays used after a thrown 307, with which Next.js ends finished work", async () => {
+  it("returns 422 key-reused if the handler threw a Next.js 307 redirect, which counts as completed work", async () => {
     const { send, runs } = route(() => {
       throw Object.assign(new Error("NEXT_REDIRECT"), { digest: "NEXT_REDIRECT;replace;/thanks;307;" });
     });
@@ -51,7 +51,7 @@ onEveryEngine("a key whose response has asked for a correction", (fixture) => {
     expect([await told(await send("right")), runs]).toEqual(["422 key-reused", ["wrong"]]);
   });
 
-  it("runs one of many corrected requests that come at once", async () => {
+  it("runs only one of several concurrent corrected requests", async () => {
     const { send, runs } = route(withStatus(400));
     await send("wrong");
     const answers = await Promise.all(Array.from({ length: 6 }, () => send("right")));
@@ -62,7 +62,7 @@ onEveryEngine("a key whose response has asked for a correction", (fixture) => {
   it.each([
     ["right", 200],
     ["another", 422],
-  ])("is not freed again by the request %j, which has seen the 400 too", async (code, status) => {
+  ])("doesn't release the key twice if a slower request with body %j also saw the original 400", async (code, status) => {
     const { send, runs } = route(withStatus(400));
     await send("wrong");
     const [hasSeen, door] = [gate(), gate()];

@@ -12,8 +12,8 @@ import { type AppOptions, appOver, busyApp, byAnn, type Sent, told } from "./app
 const SHORT = { ttlMs: 800, waitMs: 0 };
 const isEval = (commands: readonly (readonly string[])[]) => /^EVAL/i.test(commands[0]?.[0] ?? "");
 
-onEveryEngine("a request with an Idempotency-Key, with failures", (fixture) => {
-  it("P3 runs exactly once, whichever reply is lost", async () => {
+onEveryEngine("a request with an Idempotency-Key when failures occur", (fixture) => {
+  it("P3 runs the handler exactly once, no matter which reply from the store is lost", async () => {
     const calm = appOver(fixture);
     await calm.send();
     const requests = calm.network.requests.filter(({ commands }) => isEval(commands)).length;
@@ -27,7 +27,7 @@ onEveryEngine("a request with an Idempotency-Key, with failures", (fixture) => {
     }
   });
 
-  it("gets 503 and does not run if the store does not answer", async () => {
+  it("gets 503 without running the handler if the store is unreachable", async () => {
     const app = appOver(fixture);
     app.network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY });
     expect(await told(await app.send())).toBe("503 unavailable, retry after 1 s");
@@ -42,7 +42,7 @@ onEveryEngine("a request with an Idempotency-Key, with failures", (fixture) => {
     [503, "a mounted app"],
     [503, "every()"],
   ] as const)(
-    "keeps its key free if onError rewords the 503 of a lockRoute as a %i, in %s",
+    "can be retried if onError replaces lockRoute's 503 with a custom %i response in %s",
     async (status, place) => {
       const network = faultyFetch();
       const database = { url: fixture.gateway.url, token: TOKEN };
@@ -74,19 +74,19 @@ onEveryEngine("a request with an Idempotency-Key, with failures", (fixture) => {
     return { runs, retry };
   }
 
-  it("is remembered as unknown after a crash, and does not run again", async () => {
+  it("gets 409 answer-not-kept on retry after a crash, without rerunning the handler", async () => {
     const { runs, retry } = await afterCrash({});
     expect(await told(await retry({ body: "[]" }))).toBe("422 key-reused");
     for (let i = 0; i < 2; i++) expect(await told(await retry())).toBe("409 answer-not-kept");
     expect(runs.count).toBe(1);
   });
 
-  it("runs again after a crash if the app does not remember failures", async () => {
+  it("reruns the handler after a crash if the remember option doesn't store failures", async () => {
     const { runs, retry } = await afterCrash({ remember: ({ ok }) => ok });
     expect([(await retry()).status, runs.count]).toEqual([201, 2]);
   });
 
-  it("is remembered as unknown if its handler outlives lockAtMostForMs", async () => {
+  it("gets 409 answer-not-kept on retry if the handler ran longer than lockAtMostForMs", async () => {
     const app = await busyApp(fixture, { options: { lockAtMostForMs: 1000 } });
     expect(await told(await app.first)).toBe("503 lost, retry after 1 s");
     expect(await told(await app.send())).toBe("409 answer-not-kept");
@@ -94,7 +94,7 @@ onEveryEngine("a request with an Idempotency-Key, with failures", (fixture) => {
     app.open();
   });
 
-  it("continues after a disconnect, and a retry gets the response", async () => {
+  it("keeps running after the client disconnects, and a retry gets the response", async () => {
     const caller = new AbortController();
     const work: AppOptions["work"] = (c, run) =>
       c.json({ aborted: run?.signal.aborted, key: run?.key, fence: typeof run?.fence });
@@ -107,7 +107,7 @@ onEveryEngine("a request with an Idempotency-Key, with failures", (fixture) => {
     expect(app.runs.count).toBe(1);
   });
 
-  it("stops waiting when its caller disconnects", async () => {
+  it("stops waiting for the original request and gets 499 if the client disconnects", async () => {
     const app = await busyApp(fixture, { options: { waitMs: 60_000 } });
     const caller = new AbortController();
     const second = app.send({ signal: caller.signal });
@@ -122,7 +122,7 @@ onEveryEngine("a request with an Idempotency-Key, with failures", (fixture) => {
   });
 });
 
-onEveryEngine("a store that is silent after the work is done", (fixture) => {
+onEveryEngine("when the store stops responding after the handler has done its work", (fixture) => {
   /** The handler cuts the connection to the store just before returning. */
   function appWith() {
     const network = faultyFetch();
@@ -150,7 +150,7 @@ onEveryEngine("a store that is silent after the work is done", (fixture) => {
   }
 
   it.each(["/once", "/once/declined", "/alone", "/streamed"])(
-    "%s: the caller has the response within a second",
+    "the client gets the response from %s within a second",
     async (path) => {
       const { post, network } = appWith();
       const startedAt = performance.now();
@@ -160,7 +160,7 @@ onEveryEngine("a store that is silent after the work is done", (fixture) => {
     },
   );
 
-  it("the response is stored, and the lock released, as soon as the store answers again", async () => {
+  it("the response is stored and the lock is released after the store recovers", async () => {
     for (const path of ["/once", "/alone"]) {
       const { post, network, left } = appWith();
       await post(path);

@@ -24,7 +24,7 @@ const tryAgain = () =>
 const validate = validator("json", (body, c) => (body.bad ? c.text("bad", 400) : body)) as MiddlewareHandler;
 const PATIENCE = { timeout: 15_000, interval: 250 };
 
-onEveryEngine("one payment per key, with other middleware before and after", (fixture) => {
+onEveryEngine("idempotency() and lockRoute() combined with other Hono middleware", (fixture) => {
   const payments = (
     around: Around,
     work: AppOptions["work"] = (c) => c.json({ paid: true }, 201),
@@ -36,14 +36,14 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     return answer();
   };
   it.each<[string, Around]>([
-    ["before it", (guard) => [timeout(500), guard]],
-    ["behind", (guard) => [guard, timeout(500)]],
-    ["after it, with its own error", (guard) => [guard, timeout(500, new HTTPException(408))]],
-    ["after it, with 503 and Retry-After", (guard) => [guard, timeout(500, tryAgain)]],
-    ["before it, with 503 and Retry-After", (guard) => [timeout(500, tryAgain), guard]],
-    ["combined with it", (guard) => [every(guard, timeout(500))]],
-    ["before it, without Hono's timeout()", (guard) => [racing, guard]],
-  ])("a timeout %s: a retry gets the handler's own response", async (_where, around) => {
+    ["before idempotency()", (guard) => [timeout(500), guard]],
+    ["after idempotency()", (guard) => [guard, timeout(500)]],
+    ["after idempotency() that throws a 408", (guard) => [guard, timeout(500, new HTTPException(408))]],
+    ["after idempotency() that sends 503 with Retry-After", (guard) => [guard, timeout(500, tryAgain)]],
+    ["before idempotency() that sends 503 with Retry-After", (guard) => [timeout(500, tryAgain), guard]],
+    ["combined with idempotency() in every()", (guard) => [every(guard, timeout(500))]],
+    ["before idempotency() that returns instead of throwing", (guard) => [racing, guard]],
+  ])("a retry gets the handler's late response with a timeout middleware %s", async (_where, around) => {
     const { runs, send } = payments(
       around,
       late(() => Response.json({ paid: true }, { status: 201, headers: { location: "/payments/1" } })),
@@ -62,7 +62,7 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     expect([await again.json(), runs.count]).toEqual([{ paid: true }, 1]);
   });
 
-  it("a timeout after it, and a handler that never responds: a retry does not run it again", async () => {
+  it("a retry doesn't rerun a handler that never responds, with timeout() after idempotency()", async () => {
     const { runs, send } = payments(
       (guard) => [guard, timeout(500)],
       () => new Promise(() => {}),
@@ -73,7 +73,7 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     expect(runs.count).toBe(1);
   });
 
-  it("a timeout before it that ends a wait for the key: the handler does not run for an answered caller", async () => {
+  it("the handler doesn't run for a request that an earlier timeout() ended while it waited for the key", async () => {
     const { runs, send } = payments(
       (guard) => [timeout(500), guard],
       async (c) => {
@@ -90,14 +90,14 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     expect([(await send()).status, runs.count]).toEqual([201, 2]);
   });
 
-  it("timeoutMs: the caller gets 504, and a retry gets the handler's response", async () => {
+  it("the client gets 504 after timeoutMs, and a retry gets the handler's response", async () => {
     const work = late(() => Response.json({ paid: true }, { status: 201 }));
     const { runs, send } = payments((guard) => [guard], work, { timeoutMs: 500, waitMs: 5000 });
     expect(await told(await send())).toBe("504 timeout");
     expect([await (await send()).json(), runs.count]).toEqual([{ paid: true }, 1]);
   });
 
-  it("a late 500 does not free the key with the Retry-After that it inherits from a timeout", async () => {
+  it("a late 500 is stored and replayed even if a timeout already responded with Retry-After", async () => {
     const work: AppOptions["work"] = (c) => pause(1000).then(() => c.text("half done", 500));
     const { runs, send } = payments((guard) => [guard, timeout(200, tryAgain)], work);
     expect((await send()).status).toBe(503);
@@ -107,9 +107,9 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
 
   describe.each(["a validator", "a catch-all route", "a mounted app with onError"])("with %s", (shape) => {
     it.each([
-      [504, "is stored at once", 504],
-      [408, "frees the key at once", 201],
-    ] as const)("a %i that the handler throws %s", async (status, _, retried) => {
+      [504, "is stored immediately", 504],
+      [408, "releases the key immediately", 201],
+    ] as const)("a %i thrown by the handler %s", async (status, _, retried) => {
       const [app, mounted] = [new Hono(), new Hono()];
       mounted.onError((error) => (error as HTTPException).getResponse());
       const store = restStore({ url: fixture.gateway.url, token: TOKEN });
@@ -126,7 +126,7 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     });
   });
 
-  it("a late error in a mounted app does not free the key with the Retry-After of a timeout in front", async () => {
+  it("a late error in a mounted app doesn't release the key, even if an earlier timeout sent Retry-After", async () => {
     const store = restStore({ url: fixture.gateway.url, token: TOKEN });
     const charge = vi.fn(() => pause(600).then(() => Promise.reject(new Error("half done"))));
     const mounted = new Hono().onError((_, c) => c.text("sorry", 500)).post("/pay", charge);
@@ -143,11 +143,11 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     ["the app", 409],
     ["a mounted app", 503],
     ["a mounted app", 409],
-  ] as const)("with an onError of %s that always answers %i with Retry-After", (whose, status) => {
+  ] as const)("when onError in %s always returns %i with Retry-After", (whose, status) => {
     it.each([
-      ["an Error is stored", () => new Error("half done"), 1],
-      ["an HTTPException is stored", () => new HTTPException(500), 1],
-      ["an HTTPException with its own Retry-After frees the key", tryAgain, 2],
+      ["a thrown Error is stored, so the handler runs once", () => new Error("half done"), 1],
+      ["a thrown HTTPException is stored, so the handler runs once", () => new HTTPException(500), 1],
+      ["a thrown HTTPException with its own Retry-After releases the key", tryAgain, 2],
     ])("%s", async (_, createError, runs) => {
       const store = restStore({ url: fixture.gateway.url, token: TOKEN });
       const charge = vi.fn(() => Promise.reject(createError()));
@@ -162,7 +162,7 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     });
   });
 
-  it("a Retry-After that a middleware writes into the handler's response does not free the key", async () => {
+  it("a Retry-After header that middleware adds to the handler's response doesn't release the key", async () => {
     const adviseRetry: MiddlewareHandler = async (c, next) => {
       await next();
       c.res.headers.set("retry-after", "5");
@@ -174,7 +174,7 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     expect([(await send()).status, (await send()).status, runs.count]).toEqual([500, 500, 1]);
   });
 
-  it("a provider's error that brings a 400 allows no corrected request", async () => {
+  it("a corrected request can't reuse the key after the handler throws a third-party error with status 400", async () => {
     const { hono, send, runs } = payments(
       (guard) => [guard],
       () => Promise.reject(Object.assign(new Error("no receipt"), { status: 400 })),
@@ -185,7 +185,7 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     expect(runs.count).toBe(1);
   });
 
-  it("a validator's error that onError answers with 400 frees the key", async () => {
+  it("a validator error that onError turns into a 400 releases the key", async () => {
     const refuseTen = validator("json", (amount) => {
       if (amount === 10) throw new RangeError("too little");
       return amount;
@@ -195,7 +195,7 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     expect([(await send({ body: "10" })).status, (await send({ body: "20" })).status]).toEqual([400, 201]);
   });
 
-  it("a handler may set headers while the 504 of its time limit is sent", async () => {
+  it("a retry gets headers that the handler set while the timeoutMs 504 was being sent", async () => {
     const sending = gate();
     const { send } = payments(
       (guard) => [guard],
@@ -222,7 +222,7 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     ["gzip", "compressed"],
     ["deflate", "compressed"],
   ] as const)(
-    "a retry can decode a late response if the 504 was sent as %s: a %s one",
+    "a retry can decode the late response if the 504 used %s and the handler's body was %s",
     async (encoding, kind) => {
       const sent = gate();
       const work: AppOptions["work"] = async (c) => {
@@ -242,7 +242,7 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     },
   );
 
-  it("a handler that sets Retry-After and then throws frees the key", async () => {
+  it("the key is released if the handler sets Retry-After and then throws an HTTPException", async () => {
     const { runs, send } = payments(
       (guard) => [guard],
       (c) => {
@@ -253,7 +253,7 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     expect([(await send()).status, (await send()).status, runs.count]).toEqual([503, 503, 2]);
   });
 
-  it("a handler that sets Retry-After for its 202 and then fails by accident keeps the key", async () => {
+  it("the key isn't released if the handler sets Retry-After and then throws an unexpected error", async () => {
     const { runs, send } = payments(
       (guard) => [guard],
       (c) => {
@@ -264,7 +264,7 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     expect([(await send()).status, (await send()).status, runs.count]).toEqual([500, 500, 1]);
   });
 
-  it("a handler may both set c.res and return the response", async () => {
+  it("the response is sent and replayed if the handler both assigns it to c.res and returns it", async () => {
     const { send } = payments(
       (guard) => [cors(), guard],
       (c) => {
@@ -276,7 +276,7 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     for (let i = 0; i < 2; i++) expect(await (await send()).json()).toEqual({ paid: true });
   });
 
-  it("a corrected request that is sent twice at once runs once, and both get its response", async () => {
+  it("two concurrent corrected requests run the handler once, and both get its 201", async () => {
     const work: AppOptions["work"] = (c) => pause(50).then(() => c.json({}, 201));
     const { runs, send } = payments((guard) => [guard, validate], work, { waitMs: 5000 });
     expect((await send({ body: '{"bad":true}' })).status).toBe(400);
@@ -285,7 +285,7 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
   });
 
   it.each(["before", "after"])(
-    "an audit log %s it reads the response, and may take its time",
+    "slow logging middleware %s idempotency() can read the response body",
     async (where) => {
       const logged: string[] = [];
       const audit: MiddlewareHandler = async (c, next) => {
@@ -301,7 +301,7 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
   );
 
   it.each<[string, MiddlewareHandler[], { timeoutMs?: number }]>([
-    ["timeout() behind it", [timeout(300)], {}],
+    ["timeout() after it", [timeout(300)], {}],
     ["timeoutMs", [], { timeoutMs: 300 }],
   ])("lockRoute with %s holds the lock until the handler ends", async (_, behind, options) => {
     const store = restStore({ url: fixture.gateway.url, token: TOKEN });
@@ -313,7 +313,7 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     expect(runs.count).toBe(2);
   });
 
-  it("lockRoute holds the lock for a stream that a mounted app with onError begins after the timeout", async () => {
+  it("lockRoute holds the lock for a stream that starts after timeoutMs in a mounted app with onError", async () => {
     const store = restStore({ url: fixture.gateway.url, token: TOKEN });
     const [timedOut, written, finish] = [gate(), gate(), gate()];
     const mounted = new Hono().onError((error) => (error as HTTPException).getResponse());
@@ -340,7 +340,7 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     await vi.waitFor(async () => expect(await send()).toBe(200), PATIENCE);
   });
 
-  it("lockRoute answers 503 if the lock is lost while it collects a slow body", async () => {
+  it("lockRoute returns 503 if the lock is lost while it buffers a slow response body", async () => {
     const store = restStore({ url: fixture.gateway.url, token: TOKEN });
     const app = new Hono().post("/export", lockRoute(fixture.name(), { store, maxHoldMs: 1000 }), (c) =>
       stream(c, () => pause(2000)),
@@ -348,7 +348,7 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     expect((await app.request("/export", { method: "POST" })).status).toBe(503);
   });
 
-  it("lockRoute holds the lock until a stream has ended, though a middleware has thrown after it began", async () => {
+  it("lockRoute holds the lock until a stream ends, even if middleware throws after the stream starts", async () => {
     const store = restStore({ url: fixture.gateway.url, token: TOKEN });
     const broken: MiddlewareHandler = (_, next) => next().then(() => Promise.reject(new HTTPException(502)));
     const app = new Hono().post("/chat", lockRoute(fixture.name(), { store }), broken, (c) =>
@@ -362,18 +362,18 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
 
   it.each<[string, () => Response | Promise<Response>]>([
     [
-      "fails while it is sent",
+      "fails while being sent",
       () => new Response(new ReadableStream({ start: (body) => body.error(new Error("cut")) })),
     ],
     [
-      "was read before",
+      "was already read",
       async () => {
         const answer = Response.json({ paid: true });
         await answer.text();
         return answer;
       },
     ],
-  ])("a response that %s: the payment is not repeated", async (_what, answer) => {
+  ])("a retry doesn't rerun the handler if its response body %s", async (_what, answer) => {
     const { hono, runs, send } = payments((guard) => [guard], answer);
     hono.onError((error, c) => (error instanceof HTTPException ? error.getResponse() : c.text("sorry", 500)));
     await send();
@@ -381,27 +381,27 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     expect(runs.count).toBe(1);
   });
 
-  it("works if it is registered twice", async () => {
+  it("the handler runs once and its response is replayed if idempotency() is registered twice", async () => {
     const { runs, send } = payments((guard) => [guard, guard]);
     expect((await send()).status).toBe(201);
     expect([(await send()).headers.get("idempotent-replayed"), runs.count]).toEqual(["true", 1]);
   });
 
-  it("asks the option key of a second registration, which may refuse a signature", async () => {
+  it("a second idempotency() returns 400 if its own key option returns undefined", async () => {
     const store = restStore({ url: fixture.gateway.url, token: TOKEN });
     const signed = idempotency({ store, key: () => undefined }) as MiddlewareHandler;
     const { runs, send } = payments((guard) => [guard, signed]);
     expect([await told(await send()), runs.count]).toEqual(["400 key-missing", 0]);
   });
 
-  it("asks the option scope of a second registration, which may refuse a caller", async () => {
+  it("a second idempotency() returns 401 if its own scope option returns undefined", async () => {
     const store = restStore({ url: fixture.gateway.url, token: TOKEN });
     const forAdmins = idempotency({ store, scope: () => undefined }) as MiddlewareHandler;
     const { runs, send } = payments((guard) => [guard, forAdmins]);
     expect([await told(await send()), runs.count]).toEqual(["401 caller-unknown", 0]);
   });
 
-  it("a timeout that is combined with the handler does not free the key, whatever route follows", async () => {
+  it("a timeout combined with the handler in every() doesn't release the key, even with a catch-all route", async () => {
     const store = restStore({ url: fixture.gateway.url, token: TOKEN });
     const pay = vi.fn(() => pause(600).then(() => new Response("paid")));
     const app = new Hono().post(
@@ -415,7 +415,7 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     expect(pay).toHaveBeenCalledOnce();
   });
 
-  it("inside every(), which passes errors on, a failed payment is not repeated", async () => {
+  it("a retry doesn't rerun the handler if middleware inside the same every() throws after the handler ran", async () => {
     const fails: MiddlewareHandler = async (_, next) => {
       await next();
       throw new Error("the bank hung up");
@@ -429,7 +429,7 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     expect(runs.count).toBe(1);
   });
 
-  it("a lost lock around the route: the effects are unknown, so the payment is not repeated", async () => {
+  it("a retry doesn't rerun the handler if lockRoute lost its lock during the first run", async () => {
     const locks = { acquire: (name: string) => fixture.client().locks.acquire(name) };
     const name = fixture.name();
     const { runs, send } = payments(
@@ -450,7 +450,7 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     expect(runs.count).toBe(1);
   });
 
-  it("with cors() before it, pages can read refusals", async () => {
+  it("replayed and error responses have CORS headers if cors() comes before idempotency()", async () => {
     const origin = { headers: { origin: "https://shop.example" } };
     const { hono, network, send } = payments((guard) => [cors({ origin: "https://shop.example" }), guard]);
     hono.onError((error, c) => (error instanceof HTTPException ? error.getResponse() : c.text("", 500)));
@@ -465,7 +465,7 @@ onEveryEngine("one payment per key, with other middleware before and after", (fi
     network.clear();
   });
 
-  it("a Worker that is ended after its caller got a 504: the payment is not repeated", async () => {
+  it("a retry doesn't rerun the handler if the Worker was terminated after sending a 504", async () => {
     const ctx = { waitUntil: vi.fn(), passThroughOnException() {}, props: {} } as never;
     const options = { ttlMs: 1000, timeoutMs: 500 };
     const worker = payments(

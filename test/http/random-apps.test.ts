@@ -210,7 +210,7 @@ async function play(drawn: Scene, store: Store, guard?: MiddlewareHandler) {
   return { ...seen, name };
 }
 
-onEveryEngine("any app", (fixture) => {
+onEveryEngine("idempotency() and lockRoute() in randomly generated Hono apps", (fixture) => {
   const store = () => restStore({ url: fixture.gateway.url, token: TOKEN });
   // Each scenario takes several seconds.
   const numRuns = inject("time") === "virtual" ? 150 : 4;
@@ -242,7 +242,7 @@ onEveryEngine("any app", (fixture) => {
     return idempotency({ store: store(), scope, ...limits }) as MiddlewareHandler;
   }
 
-  it("has at most one effect for a key, unless its handler said that nothing was done", {
+  it("side effects happen at most once per key, because only a response that reports no work allows a rerun", {
     timeout: TEST_LIMIT_MS,
   }, async () => {
     let repeated = 0;
@@ -260,7 +260,7 @@ onEveryEngine("any app", (fixture) => {
     expect(repeated).toBeGreaterThanOrEqual(Math.floor(numRuns / 20));
   });
 
-  it("runs one handler at a time behind lockRoute", { timeout: TEST_LIMIT_MS }, async () => {
+  it("lockRoute runs one handler at a time", { timeout: TEST_LIMIT_MS }, async () => {
     const scenes = scene.filter((drawn) => canBeFollowed(drawn) && !hidesLateStream(drawn));
     const property = fc.asyncProperty(scenes, fc.boolean(), async (drawn, hasKeys) => {
       // Each request gets its own scope, so only the lock prevents overlap.
@@ -271,7 +271,7 @@ onEveryEngine("any app", (fixture) => {
     await fc.assert(property, { numRuns });
   });
 
-  it("frees the lock when the work has ended", { timeout: TEST_LIMIT_MS }, async () => {
+  it("lockRoute releases the lock after the handler finishes", { timeout: TEST_LIMIT_MS }, async () => {
     const scenes = scene.filter(showsEveryEnd);
     const property = fc.asyncProperty(scenes, fc.boolean(), async (drawn, hasKeys) => {
       // Raise `lockAtMostForMs`, because a stream canceled at that limit has no observable end.

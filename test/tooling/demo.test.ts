@@ -18,8 +18,8 @@ const clients = (withLock: Client["withLock"]): Client[] =>
 const compete = (withLock: Client["withLock"]) =>
   runContest(clients(withLock), meter, AbortSignal.timeout(10_000), () => {});
 
-describe("the demonstration of npm start", () => {
-  it("shows the faults of a lock without exclusion", async () => {
+describe("the lock contention demo in npm start", () => {
+  it("reports concurrent holders and lost updates if the lock isn't exclusive", async () => {
     let fence = 0;
     const result = await compete((_lock, _signal, work) => work(++fence));
     expect(faultsOf(result)).toEqual([
@@ -28,7 +28,7 @@ describe("the demonstration of npm start", () => {
     ]);
   });
 
-  it("shows a fencing token that does not increase", async () => {
+  it("reports a fencing token that doesn't increase", async () => {
     let last: Promise<void> = Promise.resolve();
     const result = await compete((_lock, _signal, work) => {
       last = last.then(() => work(7));
@@ -37,7 +37,7 @@ describe("the demonstration of npm start", () => {
     expect(faultsOf(result)).toEqual(["a fencing token did not increase"]);
   });
 
-  it("ends with the error of a failed client, and stops the others", async () => {
+  it("rejects with a failed client's error and stops the other clients", async () => {
     let asked = 0;
     const failing = compete(async (_lock, signal, work) => {
       if (++asked === 2) throw new Error("no answer");

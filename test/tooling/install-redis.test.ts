@@ -20,7 +20,7 @@ function useBareMachine(programs: readonly string[]): string {
 }
 
 it.runIf(existsSync("/usr/bin/apt-get"))(
-  "Debian's Redis is unpacked into node_modules",
+  "bringRedisServer unpacks Debian's Redis into node_modules if conda isn't available",
   { timeout: 300_000 },
   () => {
     const modules = useBareMachine(
@@ -32,7 +32,7 @@ it.runIf(existsSync("/usr/bin/apt-get"))(
   },
 );
 
-it("without a source, the error names both", () => {
+it("bringRedisServer throws an error naming micromamba and apt-get if neither is installed", () => {
   expect(() => bringRedisServer(useBareMachine([]))).toThrow(
     /micromamba was not found.*apt-get was not found/,
   );

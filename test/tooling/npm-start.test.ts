@@ -27,7 +27,7 @@ describe("npm start in a fresh clone", { timeout: LIMIT_MS, skip }, () => {
   });
   afterAll(() => clone[Symbol.dispose]());
 
-  it("installs its libraries, shows 20 clients that compete for a lock, then stays up with instructions that work as printed, until Ctrl-C ends all of it", async () => {
+  it("installs dependencies, runs the lock demo, prints working example commands, and exits cleanly on Ctrl-C", async () => {
     await using run = await startRun([], clone);
     const terminal = { cwd: clone.folder, env: withNode(node), timeout: 30_000 };
     const paste = async (command: string) =>
@@ -75,7 +75,7 @@ describe("npm start in a fresh clone", { timeout: LIMIT_MS, skip }, () => {
   it.each([
     ["Node 20", node],
     ["the newest Node", process.execPath],
-  ])("ends after the contest with --once, on %s", async (_, node) => {
+  ])("exits with code 0 after the demo if --once is passed, on %s", async (_, node) => {
     await using run = await startRun(["--once"], { ...clone, node });
     await run.says(FIRST_GRANT);
     await run.endsWith(0);
@@ -83,10 +83,10 @@ describe("npm start in a fresh clone", { timeout: LIMIT_MS, skip }, () => {
   });
 
   it.each([
-    ["SIGINT", "while it starts", "Starting"],
-    ["SIGTERM", "in the middle of the contest", FIRST_GRANT],
-    ["SIGHUP", "in the middle of the contest", FIRST_GRANT],
-  ] as const)("leaves nothing behind after %s %s", async (signal, _when, moment) => {
+    ["SIGINT", "during startup", "Starting"],
+    ["SIGTERM", "during the demo", FIRST_GRANT],
+    ["SIGHUP", "during the demo", FIRST_GRANT],
+  ] as const)("exits with code 130 and leaves nothing running after %s %s", async (signal, _when, moment) => {
     await using run = await startRun([], clone);
     await run.says(moment);
     run.signalGroup(signal);
@@ -95,7 +95,7 @@ describe("npm start in a fresh clone", { timeout: LIMIT_MS, skip }, () => {
     await run.expectNothingLeft();
   });
 
-  it("leaves nothing behind when it is killed", async () => {
+  it("leaves nothing running after SIGKILL", async () => {
     await using run = await startRun([], clone);
     await run.says(FIRST_GRANT);
     process.kill(run.pid, "SIGKILL");
@@ -103,7 +103,7 @@ describe("npm start in a fresh clone", { timeout: LIMIT_MS, skip }, () => {
     await run.expectNothingLeft();
   });
 
-  it("reports a port that is in use and how to choose another, before it starts anything", async () => {
+  it("exits with code 1 before starting anything and suggests another port if a port is in use", async () => {
     const other = createServer();
     await new Promise<void>((resolve) => other.listen(0, "127.0.0.1", resolve));
     const { port } = other.address() as { port: number };

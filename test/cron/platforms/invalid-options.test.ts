@@ -31,16 +31,16 @@ const WRONG = {
 const refusalOf = (option: string) =>
   expect.objectContaining({ code: "invalid-argument", message: expect.stringContaining(option) });
 
-describe.each(Object.entries(WRAPPERS))("when it is created, %s", (_, create) => {
-  it.each(Object.entries(WRONG))("refuses a wrong %s", (option, value) => {
+describe.each(Object.entries(WRAPPERS))("creating a handler with %s", (_, create) => {
+  it.each(Object.entries(WRONG))("throws invalid-argument for an invalid %s option", (option, value) => {
     expect(() => create({ [option]: value })).toThrow(refusalOf(option));
   });
 
-  it("accepts options that need a schedule, which the delivery brings", () => {
+  it("accepts timeZone and onMissed without a schedule, because the delivery supplies the schedule", () => {
     expect(() => create({ timeZone: "UTC", onMissed: work })).not.toThrow();
   });
 
-  it("needs no variables, since a build may have none", () => {
+  it("doesn't read environment variables or use the store, which may be unavailable during a build", () => {
     const env = new Proxy({}, { get: () => expect.unreachable("a variable was read") });
     const lazy = new Proxy({}, { get: () => expect.unreachable("the store was used") });
     const stores = [
@@ -56,14 +56,14 @@ describe.each(Object.entries(WRAPPERS))("when it is created, %s", (_, create) =>
 });
 
 it.each([{ timeZone: "Europe/Berlin" }, { schedule: "0 3 * * 0" }, { lockAtLeastForMs: 20 * MINUTE_MS }])(
-  "%j is right on Vercel and wrong on Cloudflare",
+  "vercelCron accepts the option %j, but cloudflareCron rejects it",
   (options) => {
     expect(() => vercelCron("report", work, options)).not.toThrow();
     expect(() => cloudflareCron("report", work, options)).toThrow(refusalOf(Object.keys(options).join()));
   },
 );
 
-describe("at a delivery, vercelCron", () => {
+describe("vercelCron handling a delivery", () => {
   const CRON_SECRET = "0123456789abcdef";
   function deliver(options: object): Promise<Response> {
     const headers = { authorization: `Bearer ${CRON_SECRET}`, "x-vercel-cron-schedule": "0 2 * * *" };
@@ -73,7 +73,7 @@ describe("at a delivery, vercelCron", () => {
     return route(new Request("https://app.example/api/cron", { headers }));
   }
 
-  it("refuses a wrong store", async () => {
+  it("responds with invalid-argument if store is null", async () => {
     const logged = vi.spyOn(console, "error").mockImplementation(() => {});
     onTestFinished(() => logged.mockRestore());
     expect(await (await deliver({ store: null })).json()).toMatchObject({
@@ -82,7 +82,7 @@ describe("at a delivery, vercelCron", () => {
     });
   });
 
-  it("takes the time zone in front of its schedule as it takes the option", async () => {
+  it("treats a CRON_TZ prefix in the schedule the same as the timeZone option", async () => {
     const zones = [
       { schedule: "CRON_TZ=Asia/Tokyo 0 2 * * *" },
       { schedule: "0 2 * * *", timeZone: "Asia/Tokyo" },

@@ -43,13 +43,13 @@ const fields: fc.Arbitrary<Fields> = fc.record({
 });
 const expression = ({ minutes, hours, weekdays }: Fields) => `${minutes} ${hours.text} * * ${weekdays}`;
 
-describe.each(CHANGES)("a schedule in %s around %s", (timeZone, date) => {
+describe.each(CHANGES)("a schedule in %s around the clock change on %s", (timeZone, date) => {
   const day = Date.parse(`${date}T00:00:00Z`);
   const [from, to] = [day - 2 * DAY_MS, day + 3 * DAY_MS];
   const wall = wallMinutes(timeZone, from - DAY_MS, to + 8 * DAY_MS);
   const moment = fc.integer({ min: from, max: to });
 
-  it("is due at the minutes that a search through all wall-clock times finds, forwards and backwards", () => {
+  it("returns the same next and previous run times as a brute-force search of every minute", () => {
     fc.assert(
       fc.property(fields, fc.array(moment, { minLength: 1, maxLength: 8 }), (drawn, moments) => {
         const schedule = parseSchedule(expression(drawn), { timeZone });
@@ -64,7 +64,7 @@ describe.each(CHANGES)("a schedule in %s around %s", (timeZone, date) => {
     );
   });
 
-  it("derives the same occurrence for every delivery, with clocks that are wrong by up to skewMs", () => {
+  it("maps each delivery to its scheduled time if the clock is off by up to skewMs", () => {
     const delivery = fc.record({
       skewMs: fc.integer({ min: 0, max: 600_000 }),
       wrong: fc.double({ min: -1, max: 1, noNaN: true }),
@@ -87,7 +87,7 @@ describe.each(CHANGES)("a schedule in %s around %s", (timeZone, date) => {
   });
 });
 
-it("accepts seconds and nicknames", () => {
+it("parseSchedule accepts a seconds field and @daily, and deriveTime rounds up only near the next run", () => {
   const at = Date.UTC(2026, 0, 1, 12);
   expect(parseSchedule("*/10 * * * * *").after(at)).toBe(at + 10_000);
   expect(parseSchedule("@daily", { timeZone: "Europe/Berlin" }).after(at)).toBe(Date.UTC(2026, 0, 1, 23));

@@ -51,7 +51,7 @@ const PLATFORMS = {
   "Cloudflare, Vercel and node-cron": calls(),
 };
 
-onEveryEngine("a delivery", (f) => {
+onEveryEngine("a scheduler's delivery", (f) => {
   const delivery = fc.record({
     occurrence: fc.constantFrom("10:00", "11:00", "12:00"),
     afterMs: fc.nat(3000),
@@ -74,7 +74,7 @@ onEveryEngine("a delivery", (f) => {
   });
 
   it.each(Object.entries(PLATFORMS))(
-    "of %s ends as done only if its occurrence has succeeded",
+    "is acknowledged to %s as successful only if its occurrence has succeeded",
     async (_, platform) => {
       await fc.assert(
         fc.asyncProperty(scene, async ({ deliveries, options }) => {
@@ -116,13 +116,13 @@ onEveryEngine("a delivery", (f) => {
     return [runs, answers.filter(Boolean).length];
   }
 
-  it("of QStash is done in the end, although twelve come at once and each has three retries", async () => {
+  it("succeeds within QStash's three retries when up to 20 messages arrive concurrently", async () => {
     expect(await messages(12)).toEqual([12, 12]);
     expect(await messages(5, { lockAtLeastForMs: 1500 })).toEqual([5, 5]);
     expect(await messages(20, { overlap: "allow" })).toEqual([20, 20]);
   });
 
-  it("that was refused while the next occurrence ran comes again, and runs", async () => {
+  it("gets a 503 with Retry-After while a later occurrence is running, and runs when retried", async () => {
     const job = f.name();
     const { cron } = cronClient(f);
     const run = (occurrence: string, work: () => Promise<unknown>) =>
@@ -145,7 +145,7 @@ function clockAt(time: string): ReturnType<typeof movableClock> {
   return clock;
 }
 
-onEveryEngine("starts that fit no time of their schedule", (f) => {
+onEveryEngine("cron.run called at a time that doesn't match the schedule", (f) => {
   beforeEach(() => void vi.spyOn(console, "warn").mockImplementation(() => {}));
   afterEach(() => void vi.restoreAllMocks());
   const startWithoutZone = async (job: string, schedule: string, time: string) =>
@@ -160,7 +160,7 @@ onEveryEngine("starts that fit no time of their schedule", (f) => {
     ["0 9-17 * * *", Array.from({ length: 9 }, (_, i) => `${String(i + 13).padStart(2, "0")}:00:01`)],
     ["0 6,8,9 * * *", ["11:00:01", "13:00:01", "14:00:01"]],
     ["*/30 9,10 * * *", ["19:00:01", "19:30:01", "20:00:01", "20:30:01"]],
-  ])("%s without a zone: all of %s run, and each only once on two machines", async (schedule, times) => {
+  ])("runs %s without a timeZone once at each of %s and skips duplicates from a second machine", async (schedule, times) => {
     const job = f.name();
     for (const time of times) {
       expect(await startWithoutZone(job, schedule, `2026-11-24T${time}Z`), time).toMatchObject({
@@ -171,7 +171,7 @@ onEveryEngine("starts that fit no time of their schedule", (f) => {
     }
   });
 
-  it("a daily job without a zone loses no run when its scheduler's clocks change", async () => {
+  it("runs a daily job without a timeZone every day across the scheduler's daylight saving changes", async () => {
     const job = f.name();
     // The scheduler runs on London time, which matches UTC in winter.
     for (const time of [
@@ -187,7 +187,7 @@ onEveryEngine("starts that fit no time of their schedule", (f) => {
     }
   });
 
-  it("without a zone, a start that the schedule does not have warns, and has no scheduled time", async () => {
+  it("logs a warning and runs without scheduledAt if no timeZone is set", async () => {
     const { cron } = cronClient(f, { clock: clockAt("2026-11-24T18:00:01Z") });
     const outcome = await cron.run({ job: f.name(), schedule: "0 9-17 * * *" }, (run) => run.scheduledAt);
     expect(outcome).toMatchObject({ outcome: "ran", result: undefined, lateMs: expect.closeTo(HOUR_MS, -4) });
@@ -201,7 +201,7 @@ onEveryEngine("starts that fit no time of their schedule", (f) => {
     { schedule: "CRON_TZ=UTC 0 2 * * *" },
     { schedule: "0 2 * * *", dialect: "deno" } as const,
     fromVercel({ headers: new Headers({ "x-vercel-cron-schedule": "0 2 * * *" }) }),
-  ])("%j names its zone, so a call at 01:00 is refused, and runs nothing", async (options) => {
+  ])("skips a 01:00 call with a 409 if the options %j determine the time zone", async (options) => {
     const job = f.name();
     const statuses = [];
     for (const time of ["24T02:00:01", "25T01:00:20", "25T02:00:01"]) {
@@ -218,7 +218,7 @@ onEveryEngine("starts that fit no time of their schedule", (f) => {
     ["0 9 * * MON-FRI", "2026-01-09T09:00:01+01:00", "2026-01-10T09:00:00+01:00"],
     ["0 9-17 * * *", "2026-01-09T17:00:01+01:00", "2026-01-09T20:23:00+01:00"],
   ])(
-    "%s: a start at no time of any zone runs nothing, and is not answered as a success",
+    "skips the run and responds with 409 for %s with an explicit timeZone",
     async (schedule, first, later) => {
       const job = f.name();
       await start(job, schedule, first);
@@ -232,7 +232,7 @@ onEveryEngine("starts that fit no time of their schedule", (f) => {
     },
   );
 
-  it("a start long after a daily run is skipped, and the outcome says how late it came", async () => {
+  it("skips a call that arrives hours after the daily run and reports the delay in lateMs", async () => {
     const job = f.name();
     await start(job, "0 2 * * *", "2026-11-24T01:00:01Z");
     const soon = await start(job, "0 2 * * *", "2026-11-24T01:10:00Z");

@@ -119,8 +119,8 @@ function due(expression: string, options: Parameters<typeof parseSchedule>[1], c
     .join(" ");
 }
 
-describe.each(Object.entries(SERVICES))("a schedule of %s", (_, [dialect, rows]) => {
-  it.each(rows)("%s is due as documented", (expression = "", expected = "", timeZone = undefined) => {
+describe.each(Object.entries(SERVICES))("parseSchedule with expressions for %s", (_, [dialect, rows]) => {
+  it.each(rows)("%s produces the documented run times", (expression = "", expected = "", timeZone = undefined) => {
     const count = expected.split(" ").length;
     expect(due(expression, { dialect, timeZone }, count)).toBe(expected);
     const schedule = parseSchedule(expression, { dialect, timeZone });
@@ -132,14 +132,14 @@ describe.each(Object.entries(SERVICES))("a schedule of %s", (_, [dialect, rows])
   });
 });
 
-describe("without a dialect", () => {
-  it("an expression that only EventBridge has is read as such", () => {
+describe("parseSchedule dialect detection and validation", () => {
+  it("detects EventBridge-only syntax without the dialect option", () => {
     expect(due("0 12 * * ? *", {}, 2)).toBe("12-01T12:00 12-02T12:00");
     expect(due("0 12 ? * 2 *", {}, 2)).toBe("12-07T12:00 12-14T12:00");
     expect(due("cron(0 12 * * ? *)", {}, 2)).toBe("12-01T12:00 12-02T12:00");
   });
 
-  it("an expression that only Quartz has is read as such", () => {
+  it("detects Quartz-only syntax without the dialect option", () => {
     expect(due("0 0 12 ? * 2 2026", {}, 2)).toBe("12-07T12:00 12-14T12:00");
   });
 
@@ -154,16 +154,16 @@ describe("without a dialect", () => {
     ["0 0 L-31 * *", /day of month field, "L-31", is malformed/],
     ["75/15 * * * *", /minute field, "75\/15", is malformed/],
     ["0 12 * * * 2027", /its day of week field, "2027", is malformed or out of range/],
-  ])("%s is refused with a suggestion", (expression, text) => {
+  ])("rejects %s with an error that explains the problem", (expression, text) => {
     expect(() => parseSchedule(expression)).toThrow(text);
   });
 
-  it.each(["cloudflare", "deno"] as const)("%s has UTC only, and no weekday 0", (dialect) => {
+  it.each(["cloudflare", "deno"] as const)("rejects non-UTC time zones and weekday 0 in the %s dialect", (dialect) => {
     expect(() => parseSchedule("0 2 * * *", { dialect, timeZone: "Europe/Berlin" })).toThrow(/must be UTC/);
     expect(() => parseSchedule("0 2 * * 0", { dialect })).toThrow(/day of week field, "0"/);
   });
 
-  it("weekdays as numbers are refused if the runtime's scheduler counts from 1, unless the caller of the run is known", () => {
+  it("rejects numeric weekdays as ambiguous on Cloudflare Workers unless knownBy or timeZone is set", () => {
     const { navigator } = globalThis;
     Object.defineProperty(globalThis, "navigator", {
       configurable: true,
@@ -189,6 +189,6 @@ it.each([
   "“0 2 * * MON–FRI”",
   "'0\u00A02 *  * mon-fri'",
   "\t0 2 * * ＭＯＮ-ＦＲＩ",
-])("an expression is accepted as editors, spreadsheets and Windows save it: %j", (expression) => {
+])("parseSchedule accepts an expression with stray quotes, whitespace, or Unicode look-alikes: %j", (expression) => {
   expect(due(expression, {}, 5)).toBe("12-01T02:00 12-02T02:00 12-03T02:00 12-04T02:00 12-07T02:00");
 });

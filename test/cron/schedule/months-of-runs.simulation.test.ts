@@ -24,7 +24,7 @@ type Firing = typeof firing extends fc.Arbitrary<infer T> ? T : never;
 /** Short enough that even a monthly job resumes within the 90 days during which it's listed as missed. */
 const MAX_GAP_MS = 58 * DAY_MS;
 
-onEveryEngine("over months", (f) => {
+onEveryEngine("cron schedules over simulated time", (f) => {
   // Calls without a time zone log a warning when fired in another zone.
   beforeEach(() => void vi.spyOn(console, "warn").mockImplementation(() => {}));
   afterEach(() => void vi.restoreAllMocks());
@@ -105,7 +105,7 @@ onEveryEngine("over months", (f) => {
   }
 
   it.each(Object.entries(SCHEDULERS))(
-    "each firing of %s runs once or gets an error, and status, missed and onMissed say what happened",
+    "each trigger from %s runs once or gets a 500, and status, missed, and onMissed report it accurately",
     async (_, scheduler) => {
       const schedules = SCHEDULES.filter(({ isAtMostDaily }) => isAtMostDaily || !scheduler.atMostDaily);
       const keep = fc.record({ keepForMs: fc.constantFrom(MINUTE_MS, DAY_MS) }, { requiredKeys: [] });
@@ -120,7 +120,7 @@ onEveryEngine("over months", (f) => {
     },
   );
 
-  it("a crontab in any other zone loses no run, and runs none twice on two machines", async () => {
+  it("every occurrence runs exactly once if the scheduler uses a different time zone and delivers twice", async () => {
     const quarterHours = fc.integer({ min: -48, max: 56 });
     await fc.assert(
       fc.asyncProperty(fc.constantFrom(...SCHEDULES), quarterHours, async ({ expression, isDue }, offset) => {
@@ -141,7 +141,7 @@ onEveryEngine("over months", (f) => {
     );
   });
 
-  it.each([1, 5, 10])("a schedule of every %i seconds loses no run around a full minute", async (seconds) => {
+  it.each([1, 5, 10])("every occurrence of a %i-second schedule runs across a minute boundary", async (seconds) => {
     const options = { job: f.name(), schedule: `*/${seconds} * * * * *` };
     const minute = (Math.ceil(Date.now() / MINUTE_MS) + 1) * MINUTE_MS;
     for (let step = -6; step <= 1; step++) {
@@ -152,7 +152,7 @@ onEveryEngine("over months", (f) => {
     }
   });
 
-  it("a schedule with seconds loses no run when it fires in another zone", async () => {
+  it("every occurrence of a schedule with seconds runs once if the scheduler uses a different time zone", async () => {
     const options = { job: f.name(), schedule: "*/10 * 9 * * *" };
     const from = Math.ceil(Date.now() / DAY_MS) * DAY_MS + 10 * HOUR_MS + 5 * MINUTE_MS;
     for (let time = from; time <= from + MINUTE_MS; time += 10_000) {
@@ -175,7 +175,7 @@ onEveryEngine("over months", (f) => {
     { schedule: "0,5 * 3 * * *", seconds: [0, 5, 60, 65] },
     { schedule: "*/10 * * * * *", skewMs: 0, seconds: [9, 11] },
     { schedule: "* * * * *", skewMs: 0, seconds: [57, 62] },
-  ])("no firing of $schedule takes the name of the next one", async ({ seconds, ...options }) => {
+  ])("a trigger for $schedule is never mistaken for the next occurrence", async ({ seconds, ...options }) => {
     const job = f.name();
     const midnight = Math.ceil(Date.now() / DAY_MS) * DAY_MS;
     for (const second of seconds) {
@@ -188,7 +188,7 @@ onEveryEngine("over months", (f) => {
     }
   });
 
-  it("named times of a schedule with seconds in another zone all run, also just after its hours", async () => {
+  it("every explicit occurrence of a schedule with seconds runs, even just outside the scheduled hour", async () => {
     const { cron } = cronClient(f);
     const options = { job: f.name(), schedule: "*/10 * 23 * * *" };
     const midnight = Math.floor(Date.now() / DAY_MS) * DAY_MS - DAY_MS;
@@ -199,7 +199,7 @@ onEveryEngine("over months", (f) => {
       });
   });
 
-  it("onMissed reports each pause once if a run with an id is retried", async () => {
+  it("onMissed reports each missed time only once if a run with a custom occurrence ID is retried", async () => {
     const background: Promise<unknown>[] = [];
     const { cron } = cronClient(f, { waitUntil: (work) => void background.push(work) });
     const start = Math.ceil(Date.now() / HOUR_MS) * HOUR_MS;
@@ -224,7 +224,7 @@ onEveryEngine("over months", (f) => {
     expect(reports).toEqual([[1], [2, 3, 4, 5]]);
   });
 
-  it("one run from a machine whose date is ahead does not hide that the scheduler stops", async () => {
+  it("missed runs are still detected after one run from a machine whose clock is a year ahead", async () => {
     const start = Math.ceil(Date.now() / DAY_MS) * DAY_MS;
     const reported = Promise.withResolvers<readonly Missed[]>();
     const options = { job: f.name(), schedule: "0 0 * * *", onMissed: reported.resolve };
@@ -239,7 +239,7 @@ onEveryEngine("over months", (f) => {
     expect(await reported.promise).toMatchObject([{ scheduledAt: new Date(start + DAY_MS) }]);
   });
 
-  it("a job that has stopped is missed until it is no longer listed, and reports its pause when it resumes", async () => {
+  it("a stopped job shows as missed until it expires from the status list, and onMissed fires when it resumes", async () => {
     const job = f.name();
     const { cron } = cronClient(f);
     const start = Math.ceil(Date.now() / DAY_MS) * DAY_MS;

@@ -46,7 +46,7 @@ const delivery = fc.record({
   namesItsTime: fc.boolean(),
 });
 
-it("each firing of a schedule has a name of its own, the same on two machines, in whatever zone it fires", () => {
+it("each trigger gets a unique occurrence ID that two machines agree on, in any scheduler time zone", () => {
   fc.assert(
     fc.property(delivery, ({ second, minute, hour, offsetMinutes, aroundHour, ...drawn }) => {
       const schedule = `${second[0]} ${minute[0]} ${hour[0]} * * *`.trim();

@@ -22,7 +22,7 @@ it.each([
   [409, "30 1 * * *", NEW_YORK, "2026-10-31T01:30:01-04:00", "2026-10-31T02:30:01-04:00"],
   [409, "30 1 * * *", NEW_YORK, "2026-03-08T01:30:01-05:00", "2026-03-08T03:30:01-04:00"],
 ])(
-  "answers %i if %s in %s ran at %s and fires again at %s",
+  "cron.run skips the duplicate with status %i if %s in %s ran at %s and fires again at %s",
   async (status, schedule, timeZone, first, second) => {
     vi.setSystemTime(new Date(first));
     const cron = createCron({ store: memoryStore() });

@@ -6,7 +6,7 @@ import { goTo } from "./time.ts";
 
 const schedule = "0 * * * *";
 
-onEveryEngine("the status, missed and onMissed", (f) => {
+onEveryEngine("cron.status, cron.missed, and onMissed", (f) => {
   async function goToNextHour(): Promise<number> {
     const at = Math.ceil(Date.now() / HOUR_MS) * HOUR_MS;
     await goTo(at);
@@ -21,7 +21,7 @@ onEveryEngine("the status, missed and onMissed", (f) => {
     return { state: status?.state, overdueSince: status?.overdueSince, missed: times };
   }
 
-  it.each([1, 20])("agree on a time whose %i deliveries were skipped for an overlap", async (deliveries) => {
+  it.each([1, 20])("all report an occurrence as missed if its %i deliveries were skipped because of an overlap", async (deliveries) => {
     const { cron } = cronClient(f);
     const onMissed = vi.fn();
     const options = { job: f.name(), schedule, onMissed, lockAtMostForMs: 2 * HOUR_MS, ttlMs: HOUR_MS };
@@ -44,7 +44,7 @@ onEveryEngine("the status, missed and onMissed", (f) => {
   it.each([
     ["failed", fails("down")],
     ["abandoned", () => new Promise<void>(() => {})],
-  ])("agree on a run that has %s, also if no time was left out after it", async (state, work) => {
+  ])("cron.missed and onMissed both report a run in state %s, even if the next occurrence runs on time", async (state, work) => {
     const { cron } = cronClient(f);
     const onMissed = vi.fn();
     const options = { job: f.name(), schedule, onMissed, lockAtMostForMs: MINUTE_MS, throwOnFailure: false };
@@ -57,7 +57,7 @@ onEveryEngine("the status, missed and onMissed", (f) => {
     await expect.poll(() => onMissed.mock.calls).toEqual([[missed]]);
   });
 
-  it("do not take the duplicate of an earlier message for the run of a later time", async () => {
+  it("cron.status and cron.missed report an occurrence as missed if only an old message's duplicate arrived", async () => {
     const { cron } = cronClient(f);
     const options = { job: f.name(), schedule, occurrence: "message-1" };
     const first = await goToNextHour();

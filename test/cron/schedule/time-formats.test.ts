@@ -4,7 +4,7 @@ import { parseSchedule } from "../../../packages/sdk/cron/schedule/schedule.ts";
 
 const occurrence = (given: string) => namedOccurrence(given, Number.POSITIVE_INFINITY);
 
-describe("a time", () => {
+describe("parsing an occurrence string", () => {
   it.each([
     "2026-11-21T03:00:00+01:00",
     "2026-11-21T03:00:00+0100", // date +%Y-%m-%dT%H:%M:%S%z
@@ -26,7 +26,7 @@ describe("a time", () => {
     '"2026-11-21T02:00:00Z"\r\n',
     "\uFEFF2026-11-21T02:00:00Z",
     "2026-11-21T00:00:00\u221202:00",
-  ])("%j is the same occurrence as the standard notation", (given) => {
+  ])("normalizes %j to the same ISO 8601 UTC time", (given) => {
     expect(occurrence(given).id).toBe("2026-11-21T02:00:00.000Z");
   });
 
@@ -46,19 +46,19 @@ describe("a time", () => {
     ["2026-11-21T02:00:00Z;", /unknown time format/],
     ["2026-W47-6T02:00:00Z", /unknown time format/],
     ["2026-11-21T03:00:00[Europe/Berlin]", /has no time zone: add Z for UTC, or an offset/],
-  ])("%s is refused", (given, text) => {
+  ])("rejects %s with an error that explains the problem", (given, text) => {
     expect(() => occurrence(given)).toThrow(text);
   });
 
   it.each([
     ...["2026-11-21", "20261121", "20261399", "1795226400", "1.12.23", "msg_2026-11-21T02:00:00"],
     ...["2026-11-21T02:00:00Z/eu-west-1", "2026-11-21T02:00:00Z-2", "run 7 at 02:00", "build 21 2026"],
-  ])("%s is an id", (given) => {
+  ])("treats %s as an opaque ID instead of a time", (given) => {
     expect(occurrence(given)).toEqual({ id: given, scheduledAt: undefined });
   });
 });
 
-describe("a time zone", () => {
+describe("the timeZone option", () => {
   it.each([
     ["BST", "Europe/London"],
     ["AST", "America/Halifax or Asia/Riyadh"],
@@ -66,19 +66,19 @@ describe("a time zone", () => {
     ["IST", "Asia/Kolkata"],
     ["CEST", "Europe/Berlin"],
     ["NST", "Europe/Berlin"],
-  ])("%s is refused with a suggestion", (timeZone, meant) => {
+  ])("rejects the abbreviation %s and suggests an IANA time zone name", (timeZone, meant) => {
     const text = new RegExp(`^timeZone ${timeZone} is an abbreviation.*${meant}`, "i");
     expect(() => parseSchedule("0 2 * * *", { timeZone })).toThrow(text);
   });
 
-  it.each(["", "UTC+1", "Mars/Olympus", "W. Europe Standard Time"])("%j is refused", (timeZone) => {
+  it.each(["", "UTC+1", "Mars/Olympus", "W. Europe Standard Time"])("rejects %j and gives examples of valid names", (timeZone) => {
     expect(() => parseSchedule("0 2 * * *", { timeZone })).toThrow(
       /such as Europe\/Berlin, or Etc\/GMT-1 for UTC\+1/,
     );
   });
 
   it.each(["UTC", "GMT", "CET", "Japan", "EST5EDT", "Etc/GMT-1", " europe/berlin\r\n", '"Europe/Berlin"'])(
-    "%j is accepted",
+    "accepts %j",
     (timeZone) => {
       expect(parseSchedule("0 2 * * *", { timeZone }).after(0)).toBeGreaterThan(0);
     },

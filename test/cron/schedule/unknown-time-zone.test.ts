@@ -26,7 +26,7 @@ it.each([
   [1, 30],
   [1, -30],
 ])(
-  "a crontab that fires every %i minutes of one hour, %i minutes late, runs each firing once",
+  "cron.run runs each trigger once for an every-%i-minutes schedule that fires %i minutes off from UTC",
   async (step, lateMinutes) => {
     const startAt = createStarter(`*/${step} 9 * * *`);
     const wrong: string[] = [];
@@ -39,7 +39,7 @@ it.each([
   },
 );
 
-it("a forced start runs the latest time again, also in a minute in which another zone fires", async () => {
+it("cron.run with force reruns the latest occurrence, even at a time that would be due in another time zone", async () => {
   const startAt = createStarter("0 7-9 * * *");
   const { occurrence } = await startAt(NINE);
   expect(await startAt(NINE + 75 * MINUTE_MS, { force: true })).toMatchObject({ outcome: "ran", occurrence });

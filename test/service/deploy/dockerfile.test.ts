@@ -11,7 +11,7 @@ import { freshClone, ROOT } from "../../tooling/start-run.ts";
 
 const execute = promisify(execFile);
 
-it("the image of the Dockerfile runs the service, is healthy, and stops after a signal", async () => {
+it("the Dockerfile's steps build a service that passes its health check and exits with code 0 on SIGTERM", async () => {
   using context = freshClone(readFileSync(join(ROOT, ".dockerignore"), "utf8").trim().split("\n"));
   const stages = mkdtempSync(join(tmpdir(), "holdfast-image-"));
   onTestFinished(() => rmSync(stages, { recursive: true, force: true }));

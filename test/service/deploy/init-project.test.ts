@@ -23,7 +23,7 @@ beforeAll(async () => {
 }, 60_000);
 afterAll(() => rmSync(project, { recursive: true, force: true }));
 
-it("has the files and versions that are tested", () => {
+it("holdfast init generates the same files and dependency versions that this repository tests", () => {
   // Run from source, the command reads apps/worker directly, so it should find no missing or conflicting files.
   expect([...planWorkerProject(project).keys()]).toEqual([]);
   const { holdfast: _, ...libraries } = manifestOf(project).dependencies;
@@ -31,7 +31,7 @@ it("has the files and versions that are tested", () => {
   expect(libraries).toEqual({ hono: tested("hono"), zod: tested("zod") });
 });
 
-it("can be deployed, once the package holdfast is installed", async () => {
+it("the project from holdfast init passes wrangler deploy --dry-run without warnings", async () => {
   const wrangler = join(WORKER, "node_modules/wrangler/bin/wrangler.js");
   const { stdout, stderr } = await promisify(execFile)(
     process.execPath,

@@ -55,7 +55,7 @@ const inspect = async (name: string): Promise<{ held: boolean; waiting: number }
   return (await response.json()) as { held: boolean; waiting: number };
 };
 
-test("P3 after a lost connection, a client gets its lease again by Idempotency-Key", async () => {
+test("P3 a client that lost its connection recovers its lease by retrying with the same Idempotency-Key", async () => {
   const first = await acquire("come-back");
   const headers = { "idempotency-key": crypto.randomUUID() };
   const body = { waitMs: 20_000, ttlMs: 60_000 };
@@ -87,7 +87,7 @@ function rawPost(path: string, content: object): Socket {
   return socket;
 }
 
-test("P4 a client that disconnects while waiting blocks nobody, and the others get complete responses", async () => {
+test("P4 a client that disconnects while waiting doesn't block the next waiter", async () => {
   const first = await acquire("hang-up");
   const socket = rawPost("/v1/locks/hang-up/acquire", { waitMs: 20_000 });
   await vi.waitFor(async () => expect((await inspect("hang-up")).waiting).toBe(1), 5000);
@@ -104,7 +104,7 @@ test("P4 a client that disconnects while waiting blocks nobody, and the others g
   expect(await inspect("hang-up")).toMatchObject({ held: false, waiting: 0 });
 });
 
-test("the stream of a disconnected client ends with the first message that cannot be delivered", async () => {
+test("the Worker unsubscribes a disconnected client's wake-up stream when a message can't be delivered", async () => {
   const channel = `wake:${"h".repeat(22)}`;
   const listeners = async () =>
     (await gateway.command("PUBSUB", "NUMSUB", `holdfast:${channel}`)) as [string, number];
@@ -122,7 +122,7 @@ test("the stream of a disconnected client ends with the first message that canno
   }, 5000);
 });
 
-test("a watch goes on in a new stream when the Worker has used up its requests", {
+test("watchLocks continues on a new stream when the Worker reaches its subrequest limit", {
   timeout: 120_000,
 }, async () => {
   let streams = 0;

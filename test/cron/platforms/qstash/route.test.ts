@@ -51,7 +51,7 @@ onEveryEngine("withQStash", (f) => {
     expect((await createCron().status()).jobs).toMatchObject([{ job: "report" }]);
   });
 
-  it("gives the handler its arguments, the body, and the run, and returns its response", async () => {
+  it("passes the request, its body, request.run, and extra arguments to the handler, and returns its response", async () => {
     const [request, params, response] = [await message("msg_1"), {}, new Response(null, { status: 201 })];
     let signal: AbortSignal | undefined;
     const route = withQStash("report", async (given, second: object) => {
@@ -65,7 +65,7 @@ onEveryEngine("withQStash", (f) => {
     expect(signal?.aborted).toBe(false);
   });
 
-  it("runs each manual request, under the same lock as the messages", async () => {
+  it("runs the handler for every request without a message ID, under the same lock as messages", async () => {
     const { work, counts } = timedWork(1000);
     const route = withQStash("report", work);
     const manual = () => new Request(ROUTE_URL, { headers: { authorization: `Bearer ${CRON_SECRET}` } });
@@ -74,7 +74,7 @@ onEveryEngine("withQStash", (f) => {
     expect(counts).toEqual({ runs: 4, mostAtOnce: 1 });
   });
 
-  it.each([302, 400, 404, 429, 500])("runs the retry of a returned %i", async (status) => {
+  it.each([302, 400, 404, 429, 500])("runs the handler again on redelivery if it returned status %i", async (status) => {
     const handler = vi.fn().mockReturnValueOnce(new Response(null, { status }));
     const route = withQStash("report", handler);
     expect([await send(route, "a"), await send(route, "a"), await send(route, "a")]).toEqual([
@@ -90,21 +90,21 @@ onEveryEngine("withQStash", (f) => {
     ["Next's notFound()", Object.assign(new Error(), { digest: "NEXT_HTTP_ERROR_FALLBACK;404" })],
     ["Next's redirect()", Object.assign(new Error(), { digest: "NEXT_REDIRECT;replace;/login;307;" })],
     ["a 404 response", new Response(null, { status: 404 })],
-  ])("rethrows %s and runs the retry", async (_, thrown) => {
+  ])("rethrows %s from the handler and runs the handler again on redelivery", async (_, thrown) => {
     const handler = vi.fn().mockRejectedValueOnce(thrown);
     const route = withQStash("report", handler);
     await expect(route(await message("a"))).rejects.toBe(thrown);
     expect([await send(route, "a"), handler.mock.calls.length]).toEqual([200, 2]);
   });
 
-  it("makes one attempt per delivery, even with attempts", async () => {
+  it("makes one attempt per delivery and stops running the handler at the attempts limit", async () => {
     const handler = vi.fn().mockRejectedValue(new Error("no email"));
     const route = withQStash("report", handler, { attempts: 2 });
     for (const calls of [1, 2, 2])
       expect([await send(route, "a"), handler.mock.calls.length]).toEqual([500, calls]);
   });
 
-  it("returns 503 during an outage before the work, and the response during one after it", async () => {
+  it("returns 503 if the store is down before the handler runs, but 200 if it goes down afterward", async () => {
     const handler = vi.fn(() => void dropRequests());
     const route = withQStash("report", handler);
     dropRequests();
@@ -113,7 +113,7 @@ onEveryEngine("withQStash", (f) => {
     expect([await send(route, "a"), handler.mock.calls.length]).toEqual([200, 1]);
   });
 
-  it("runs the job that a name function returns, and only for a verified request", async () => {
+  it("takes the job name from a function, which it calls only for verified requests", async () => {
     const jobs: string[] = [];
     const name = vi.fn((request: Request) => new URL(request.url).searchParams.get("job"));
     const route = withQStash<Request, [env: object]>(name, ({ run }, _env) => void jobs.push(run.job));
@@ -150,7 +150,7 @@ onEveryEngine("withQStash", (f) => {
     expect([await send(route, "a"), handler.mock.calls.length]).toEqual([500, 0]);
   });
 
-  it.each(["a store", "a store function"])("reads the signing keys from env with %s", async (kind) => {
+  it.each(["a store", "a store function"])("reads the signing keys from the env option if the store option is %s", async (kind) => {
     vi.unstubAllEnvs();
     const store = memoryStore();
     const route = withQStash("report", vi.fn(), { env, store: kind === "a store" ? store : () => store });
@@ -167,14 +167,14 @@ onEveryEngine("withQStash", (f) => {
     expect(handler).not.toHaveBeenCalled();
   });
 
-  it("doesn't call a store that is also a function", async () => {
+  it("treats a callable store object as a store instead of calling it", async () => {
     const store = Object.assign(vi.fn(), memoryStore());
     expect(await send(withQStash("report", vi.fn(), { store }), "a")).toBe(200);
     expect(store).not.toHaveBeenCalled();
   });
 
   it.each<QStashOptions>([{}, { waitMs: 100 }, { lockAtMostForMs: 2 * MINUTE_MS }])(
-    "with %j, aborts the run just before Vercel's deadline",
+    "aborts run.signal about 1 second before Vercel's deadline with options %j",
     async (options) => {
       const deadline = new Date(Date.now() + MINUTE_MS);
       vi.stubGlobal(Symbol.for("@vercel/request-context"), {
@@ -188,7 +188,7 @@ onEveryEngine("withQStash", (f) => {
     },
   );
 
-  describe("while the job is busy", () => {
+  describe("while the job is already running", () => {
     async function whileRunning(ms: number, options: QStashOptions, act: (route: Route) => Promise<void>) {
       const started = Promise.withResolvers<void>();
       const work = vi.fn().mockImplementationOnce(() => Promise.all([started.resolve(), sleep(ms)]));
@@ -203,7 +203,7 @@ onEveryEngine("withQStash", (f) => {
       return response.status === 503 ? Number(response.headers.get("retry-after")) : 0;
     }
 
-    it.each(["first", "second"])("the three retries of the %s message outlast a 29-minute run", (id) =>
+    it.each(["first", "second"])("sets Retry-After so that three retries of the %s message outlast a 29-minute run", (id) =>
       whileRunning(29 * MINUTE_MS, { ttlMs: 10 * MINUTE_MS }, async (route) => {
         const delays: number[] = [];
         for (const retried of [0, 1, 2, 3]) {
@@ -214,14 +214,14 @@ onEveryEngine("withQStash", (f) => {
       }),
     );
 
-    it("messages that are turned away come back at different times", () =>
+    it("gives each rejected message a different Retry-After delay", () =>
       whileRunning(MINUTE_MS, { waitMs: 0 }, async (route) => {
         const delays = [await retryAfter(route, "a"), await retryAfter(route, "b", "many")];
         expect(delays).toEqual([61, 121]);
       }));
   });
 
-  it("recognizes the runs of cron.run with fromQStash under the schedule's ID, in both directions", async () => {
+  it("skips messages already run by cron.run with fromQStash, and vice versa, if the job is the schedule ID", async () => {
     const work = vi.fn();
     const terms = {
       overlap: "queue",
@@ -248,7 +248,7 @@ onEveryEngine("withQStash", (f) => {
     const route = withQStash<Context>("report", handler);
     beforeEach(() => void handler.mockClear());
 
-    it.each([false, true])("runs once (a middleware has read the body: %s)", async (readsBody) => {
+    it.each([false, true])("verifies the body and runs the handler once (body already read by middleware: %s)", async (readsBody) => {
       const app = new Hono()
         .use(async (c, next) => {
           if (readsBody) await c.req.json();
@@ -262,7 +262,7 @@ onEveryEngine("withQStash", (f) => {
     });
 
     it.each(["handler", "middleware"])(
-      "runs the retry of a failure that a %s leaves in c.res",
+      "runs again on redelivery if the wrapped %s leaves an error response in c.res",
       async (kind) => {
         const statuses = [500, 404, 201];
         const respond = () => new Response(null, { status: statuses.shift() ?? 418 });
@@ -293,7 +293,7 @@ onEveryEngine("withQStash", (f) => {
     });
   });
 
-  it("explains a request that it can't verify", async () => {
+  it("throws a descriptive error if the body was already read or the argument isn't a Request", async () => {
     const route = withQStash("report", vi.fn());
     const request = await message("a");
     await request.text();
@@ -303,7 +303,7 @@ onEveryEngine("withQStash", (f) => {
 });
 
 it.each([{ backoff: { firstMs: 1 } }, { url: 1 }, { onMissed() {} }, { overlap: "wait" }, { force: true }])(
-  "withQStash rejects %o when it's created",
+  "withQStash throws at creation for the invalid option %o",
   (options) => {
     expect(() => withQStash("report", () => {}, options as never)).toThrow(Object.keys(options).join());
   },

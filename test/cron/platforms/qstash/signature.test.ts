@@ -50,30 +50,30 @@ it.each<[string, MessageOptions, boolean]>([
   ["a region's current key", { key: "sig_us_current", ...inRegion("US-EAST-1") }, true],
   ["a region's next key", { key: "sig_us_next", ...inRegion("us-east-1") }, true],
   ["the default key in a region without keys", inRegion("EU-CENTRAL-1"), true],
-  ["an empty body", { body: "" }, true],
-  ["an unpadded digest", { claims: { body: digestOf(BODY).slice(0, -1) } }, true],
-  ["a query", { url: `${ROUTE_URL}?task=a%20b` }, true],
-  ["a clock that is 4 seconds ahead", { claims: { nbf: NOW_S + 4 } }, true],
+  ["a message with an empty body", { body: "" }, true],
+  ["a body hash without base64 padding", { claims: { body: digestOf(BODY).slice(0, -1) } }, true],
+  ["a URL with a query string", { url: `${ROUTE_URL}?task=a%20b` }, true],
+  ["a token that becomes valid in 4 seconds", { claims: { nbf: NOW_S + 4 } }, true],
   ["an unknown key", { key: "sig_other" }, false],
   ["another region's key", { key: "sig_us_current", ...inRegion("EU-CENTRAL-1") }, false],
-  ["a header that names no region", { key: "sig_other", ...inRegion("other") }, false],
-  ["another body", { claims: { body: digestOf("{}") } }, false],
-  ["no digest", { claims: { body: undefined } }, false],
-  ["another path", signedFor("https://app.example/api/other"), false],
-  ["another query", signedFor(`${ROUTE_URL}?task=b`), false],
+  ["an invalid upstash-region header", { key: "sig_other", ...inRegion("other") }, false],
+  ["a token signed for a different body", { claims: { body: digestOf("{}") } }, false],
+  ["a token without a body hash", { claims: { body: undefined } }, false],
+  ["a token signed for a different path", signedFor("https://app.example/api/other"), false],
+  ["a token signed for a different query string", signedFor(`${ROUTE_URL}?task=b`), false],
   ["a subject that isn't a URL", signedFor("report"), false],
-  ["no subject", { claims: { sub: undefined } }, false],
-  ["another issuer", { claims: { iss: "Other" } }, false],
+  ["a token without a subject", { claims: { sub: undefined } }, false],
+  ["a token from a different issuer", { claims: { iss: "Other" } }, false],
   ["an expired token", { claims: { exp: NOW_S - 6 } }, false],
-  ["a token from the future", { claims: { nbf: NOW_S + 6 } }, false],
+  ["a token that becomes valid in 6 seconds", { claims: { nbf: NOW_S + 6 } }, false],
   ["an empty signature", { headers: { "upstash-signature": "" } }, false],
   ["a malformed signature", { headers: { "upstash-signature": "a.b.c" } }, false],
-])("agrees with QStash's Receiver about %s", async (_, options, expected) => {
+])("withQStash and QStash's Receiver agree on whether to accept %s", async (_, options, expected) => {
   const request = await message("msg_1", options);
   expect([await receiverAccepts(request), await isAccepted(request)]).toEqual([expected, expected]);
 });
 
-it("rejects tokens that QStash never issues: unsigned, without an expiry, or with another algorithm", async () => {
+it("withQStash rejects a token that is unsigned, has no expiry, or uses a different algorithm", async () => {
   const [, payload] = (await message("msg_1")).headers.get("upstash-signature")?.split(".") ?? [];
   const unsigned = `${Buffer.from('{"alg":"none"}').toString("base64url")}.${payload}.`;
   const flaws = [
@@ -84,7 +84,7 @@ it("rejects tokens that QStash never issues: unsigned, without an expiry, or wit
   for (const flaw of flaws) expect(await isAccepted(await message("msg_1", flaw))).toBe(false);
 });
 
-it("ignores the origin and the query's encoding, unless url is set", async () => {
+it("withQStash ignores the signed URL's origin and query encoding unless the url option is set", async () => {
   const url = `${ROUTE_URL}?task=a%20b`;
   const proxied = (to: string) => message("msg_1", { url: to, ...signedFor(url) });
   expect(await isAccepted(await proxied("http://localhost:3000/api/report?task=a+b"))).toBe(true);
@@ -93,7 +93,7 @@ it("ignores the origin and the query's encoding, unless url is set", async () =>
   expect(await isAccepted(await message("msg_1"), { url: "https://other.example/api/report" })).toBe(false);
 });
 
-it("accepts CRON_SECRET as a bearer token, and nothing if no secret or key is set", async () => {
+it("withQStash accepts CRON_SECRET as a bearer token, and rejects all requests if no secret or key is set", async () => {
   const bearer = (token: string) => new Request(ROUTE_URL, { headers: { authorization: `Bearer ${token}` } });
   expect([await isAccepted(bearer(CRON_SECRET)), await isAccepted(bearer("wrong"))]).toEqual([true, false]);
   for (const name of Object.keys(ENV)) vi.stubEnv(name, "");
@@ -108,7 +108,7 @@ it.each<[MessageOptions, string]>([
   [signedFor(ROUTE_URL), "url option"],
   [signedFor("https://app.example/api/rewritten?token=private"), "rewrite"],
   [{ claims: { body: "" } }, "body"],
-])("logs why it rejects %j, without secrets", async (flaw, reason) => {
+])("withQStash logs the reason, but no secrets, when it rejects a message with %j", async (flaw, reason) => {
   await isAccepted(await message("msg_1", { url: `${ROUTE_URL}?token=private`, ...flaw }));
   expect(logged.join()).toContain(reason);
   expect(logged.join()).not.toMatch(/sig_|private|eyJ/);
@@ -121,7 +121,7 @@ it.each([
   ["false", "", false],
   ["", "sig_production", false],
 ])(
-  "rejects an unknown key and says where to find the keys if QSTASH_DEV is %j and the key is %j",
+  "withQStash rejects an unknown key and logs where to find the keys (QSTASH_DEV %j, configured key %j)",
   async (flag, key, isDev) => {
     vi.stubEnv("QSTASH_DEV", flag);
     for (const name of Object.keys(KEYS)) vi.stubEnv(name, key);
@@ -131,7 +131,7 @@ it.each([
   },
 );
 
-it("accepts the configured keys if QSTASH_DEV is true", async () => {
+it("withQStash accepts the configured signing keys if QSTASH_DEV is true", async () => {
   vi.stubEnv("QSTASH_DEV", "true");
   expect(await isAccepted(await message("msg_1"))).toBe(true);
 });

@@ -34,19 +34,19 @@ it.each([
   ["a trailing slash is added", "/api/report", "/api/report/"],
   ["a trailing slash is removed", "/api/report/", "/api/report"],
   ["the query is reordered", "/api?a=1&b=2&a=3", "/api?b=2&a=1&a=3"],
-  ["a path parameter is added", "/api/report?day=1", "/api/report?job=report&day=1"],
-  ["a folder's parameter is added", "/api/acme/report", "/api/acme/report?tenant=acme"],
-  ["the first segment is a parameter", "/acme/report", "/acme/report?tenant=acme"],
-  ["two equal parameters are added", "/api/7/7", "/api/7/7?tenant=7&job=7"],
-  ["a job is named api", "/api/api", "/api/api?job=api"],
-  ["a catch-all is added as one value", "/api/daily/report", "/api/daily/report?job=daily%2Freport"],
-  ["a catch-all is added as a list", "/api/daily/report", "/api/daily/report?job=daily&job=report"],
-  ["a parameter is encoded", "/api/Zo%C3%AB%20a%2Fb", "/api/Zo%C3%AB%20a%2Fb?job=Zo%C3%AB+a%2Fb"],
-  ["a parameter's plus sign is copied", "/api/a+b", "/api/a+b?job=a+b"],
-  ["a parameter's plus sign is encoded", "/api/a+b", "/api/a+b?job=a%2Bb"],
+  ["a path parameter is copied into the query", "/api/report?day=1", "/api/report?job=report&day=1"],
+  ["a parameter from the middle of the path is copied into the query", "/api/acme/report", "/api/acme/report?tenant=acme"],
+  ["the first path segment is copied into the query", "/acme/report", "/acme/report?tenant=acme"],
+  ["two path parameters with the same value are copied into the query", "/api/7/7", "/api/7/7?tenant=7&job=7"],
+  ["a path parameter with the value 'api' is copied into the query", "/api/api", "/api/api?job=api"],
+  ["a catch-all parameter is copied into the query as one value", "/api/daily/report", "/api/daily/report?job=daily%2Freport"],
+  ["a catch-all parameter is copied into the query as a list", "/api/daily/report", "/api/daily/report?job=daily&job=report"],
+  ["a percent-encoded path parameter is copied into the query", "/api/Zo%C3%AB%20a%2Fb", "/api/Zo%C3%AB%20a%2Fb?job=Zo%C3%AB+a%2Fb"],
+  ["a path parameter's plus sign is copied into the query unencoded", "/api/a+b", "/api/a+b?job=a+b"],
+  ["a path parameter's plus sign is copied into the query encoded", "/api/a+b", "/api/a+b?job=a%2Bb"],
   ["the path can't be decoded", "/api/100%", "/api/100%"],
-  ["everything changes at once", "/base/api/report/?b=2&a=1", "/api/report?a=1&b=2&job=report"],
-])("runs the message if %s", async (_, signed, seen) => {
+  ["the prefix, trailing slash, query order, and query parameters all change", "/base/api/report/?b=2&a=1", "/api/report?a=1&b=2&job=report"],
+])("withQStash accepts the request URL as matching the signed URL if %s", async (_, signed, seen) => {
   expect(await send(signed, seen)).toEqual(RAN);
 });
 
@@ -54,7 +54,7 @@ it.each([
   ["the path differs", "/api/report", "/api/cleanup"],
   ["the path's case differs", "/api/report", "/api/Report"],
   ["part of a segment is removed", "/api/weekly-report", "/report"],
-  ["an encoded slash ends the prefix", "/api/weekly%2Freport", "/report"],
+  ["the removed prefix ends in an encoded slash", "/api/weekly%2Freport", "/report"],
   ["the whole path is removed", "/api/report", "/"],
   ["a Supabase function's name is removed", "/functions/v1/jobs/report", "/report"],
   ["a prefix is added", "/report", "/admin/report"],
@@ -62,31 +62,31 @@ it.each([
   ["a middle segment is removed", "/api/acme/report", "/api/report"],
   ["the last segment is removed", "/api/report/preview", "/api/report"],
   ["a segment is appended", "/api/report", "/api/report/all"],
-  ["a value differs", "/jobs?job=report", "/jobs?job=cleanup"],
-  ["a parameter is removed", "/jobs?job=report&dry=", "/jobs?job=report"],
+  ["a query value differs", "/jobs?job=report", "/jobs?job=cleanup"],
+  ["a query parameter is removed", "/jobs?job=report&dry=", "/jobs?job=report"],
   ["a repeated parameter's values are swapped", "/jobs?job=a&job=b", "/jobs?job=b&job=a"],
   ["a repeated parameter's values are joined", "/jobs?job=a&job=b", "/jobs?job=a,b"],
-  ["a segment replaces a signed value", "/api/report?job=cleanup", "/api/report?job=report"],
-  ["a segment precedes a signed value", "/jobs?job=report", "/jobs?job=jobs&job=report"],
-  ["a segment follows a signed value", "/jobs?job=report", "/jobs?job=report&job=jobs"],
-  ["an added value isn't in the path", "/api/report", "/api/report?job=cleanup"],
-  ["another value precedes the path parameter", "/api/report", "/api/report?job=cleanup&job=report"],
-  ["another value follows the path parameter", "/api/report", "/api/report?job=report&job=cleanup"],
-  ["an added value is empty", "/api//report/", "/api//report/?force"],
-  ["an added value is part of a segment", "/api/weekly-report", "/api/weekly-report?job=report"],
-  ["an added value is part of an encoded segment", "/api/a%2Fb", "/api/a%2Fb?job=b"],
-  ["an added value comes from the removed prefix", "/cleanup/report", "/report?job=cleanup"],
-  ["an added value is Vercel's api folder", "/api/report", "/api/report?job=api"],
-  ["a catch-all starts at Vercel's api folder", "/api/report", "/api/report?job=api&job=report"],
-  ["one segment is added twice", "/api/report", "/api/report?job=report&force=report"],
-  ["a catch-all is out of order", "/api/a/b", "/api/a/b?job=b&job=a"],
-  ["a catch-all stops early", "/api/a/b/c", "/api/a/b/c?job=a/b"],
-  ["a value is added to a path that can't be decoded", "/api/100%", "/api/100%?job=cleanup"],
-])("returns 401 if %s", async (_, signed, seen) => {
+  ["a path segment replaces a signed query value", "/api/report?job=cleanup", "/api/report?job=report"],
+  ["a path segment is inserted before a signed query value", "/jobs?job=report", "/jobs?job=jobs&job=report"],
+  ["a path segment is inserted after a signed query value", "/jobs?job=report", "/jobs?job=report&job=jobs"],
+  ["an added query value isn't in the path", "/api/report", "/api/report?job=cleanup"],
+  ["an unsigned query value precedes the copied path parameter", "/api/report", "/api/report?job=cleanup&job=report"],
+  ["an unsigned query value follows the copied path parameter", "/api/report", "/api/report?job=report&job=cleanup"],
+  ["an added query value is empty", "/api//report/", "/api//report/?force"],
+  ["an added query value is only part of a path segment", "/api/weekly-report", "/api/weekly-report?job=report"],
+  ["an added query value is only part of an encoded path segment", "/api/a%2Fb", "/api/a%2Fb?job=b"],
+  ["an added query value comes from the removed path prefix", "/cleanup/report", "/report?job=cleanup"],
+  ["an added query value is the name of Vercel's api folder", "/api/report", "/api/report?job=api"],
+  ["an added catch-all parameter includes Vercel's api folder", "/api/report", "/api/report?job=api&job=report"],
+  ["one path segment is copied into the query twice", "/api/report", "/api/report?job=report&force=report"],
+  ["an added catch-all parameter lists the path segments out of order", "/api/a/b", "/api/a/b?job=b&job=a"],
+  ["an added catch-all parameter omits the last path segment", "/api/a/b/c", "/api/a/b/c?job=a/b"],
+  ["a query value is added to a path that can't be decoded", "/api/100%", "/api/100%?job=cleanup"],
+])("withQStash returns 401 for a mismatch with the signed URL if %s", async (_, signed, seen) => {
   expect(await send(signed, seen)).toEqual([401]);
 });
 
-it("accepts only the exact signed URL if url is set", async () => {
+it("withQStash accepts only a signature for the exact URL in the url option", async () => {
   const options = { url: `${ORIGIN}/api/report?a=1&b=2` };
   expect(await send("/api/report?a=1&b=2", "/rewritten", options)).toEqual(RAN);
   for (const signed of ["/base/api/report?a=1&b=2", "/api/report/?a=1&b=2", "/api/report?b=2&a=1"])
@@ -106,7 +106,7 @@ const word = fc.constantFrom(
   "é",
 );
 
-it("keeps the job name and message ID for any path and query that arrive unchanged", () => {
+it("withQStash runs with the right job name and message ID for any URL that arrives exactly as signed", () => {
   const part = fc.oneof(word.map(encodeURIComponent), fc.constantFrom("", "%", "+", "functions/v1"));
   const url = fc
     .tuple(fc.array(part, { maxLength: 4 }), fc.array(fc.tuple(part, part), { maxLength: 4 }))
@@ -118,7 +118,7 @@ it.each<[string, (job: string) => string, (job: string) => string]>([
   ["a Supabase function", (job) => `/functions/v1/jobs?job=${job}`, (job) => `/jobs?job=${job}`],
   ["Vercel's api/[job].ts", (job) => `/api/${job}`, (job) => `/api/${job}?job=${job}`],
   ["a route with a basePath", (job) => `/base/jobs/${job}/`, (job) => `/jobs/${job}?job=${job}`],
-])("runs each message once, and only as its own job, on %s", (_, signed, seen) =>
+])("withQStash runs each message once, and only for the job it was signed for, on %s", (_, signed, seen) =>
   fc.assert(
     fc.asyncProperty(fc.uniqueArray(word, { minLength: 2, maxLength: 2 }), async (jobs) => {
       const ran: string[] = [];

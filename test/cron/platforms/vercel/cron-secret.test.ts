@@ -25,13 +25,13 @@ function route(CRON_SECRET: string) {
 }
 
 describe.each([`"${SECRET}"`, `'${SECRET}'`, ` "${SECRET}"\n`])("CRON_SECRET stored as %j", (stored) => {
-  it("is accepted as it was stored and as it was meant, and in no other form", async () => {
+  it("is accepted with or without the stored quotes, but not in backticks", async () => {
     const { call } = route(stored);
     const send = (token: string) => call({ authorization: `Bearer ${token}` });
     expect([await send(stored), await send(SECRET), await send(`\`${SECRET}\``)]).toEqual([200, 200, 401]);
   });
 
-  it("does not become part of an occurrence if the query repeats it", async () => {
+  it("is ignored when detecting duplicate deliveries if it also appears in the query string", async () => {
     const { call, handler } = route(stored);
     const headers = { authorization: `Bearer ${stored}`, "x-vercel-cron-schedule": "0 0 1 1 *" };
     for (const written of [stored.trim(), encodeURIComponent(stored.trim()), SECRET])
@@ -40,13 +40,13 @@ describe.each([`"${SECRET}"`, `'${SECRET}'`, ` "${SECRET}"\n`])("CRON_SECRET sto
   });
 });
 
-it("a CRON_SECRET of nothing but quotes is not set", async () => {
+it("withVercelCron treats a CRON_SECRET that contains only quotes as unset", async () => {
   expect(await route('""').call({ authorization: 'Bearer ""' })).toBe(401);
   expect(logged).toEqual([expect.stringContaining("CRON_SECRET isn't set")]);
 });
 
 it.each([SECRET, ""])(
-  "a schedule that sends no secret is refused, and the log says what to do (CRON_SECRET %j)",
+  "withVercelCron returns 401 and logs the fix if a Vercel schedule sends no secret (CRON_SECRET %j)",
   async (stored) => {
     const { call, handler } = route(stored);
     expect(await call({ ...SCHEDULE, "user-agent": "vercel-cron/1.0" })).toBe(401);
@@ -55,7 +55,7 @@ it.each([SECRET, ""])(
   },
 );
 
-it("another secret is refused, and neither secret is logged", async () => {
+it("withVercelCron returns 401 for a wrong secret and logs neither secret", async () => {
   expect(await route(SECRET).call({ ...SCHEDULE, authorization: "Bearer the-former-secret" })).toBe(401);
   expect(logged).toEqual([
     "holdfast: withVercelCron refused a request whose bearer token doesn't match CRON_SECRET.",

@@ -22,7 +22,7 @@ it.each<[string | undefined, CronHandlerOptions, number, string]>([
   ["2027-01-01T02:00:00Z", {}, 295, "lockAtMostForMs"],
   ["soon", {}, 295, "lockAtMostForMs"],
   [undefined, {}, 295, "lockAtMostForMs"],
-])("with the deadline %s and %j, the signal aborts after %d s", async (deadline, options, seconds, text) => {
+])("vercelCron with Vercel deadline %s and options %j aborts the signal after %d s", async (deadline, options, seconds, text) => {
   const began = Date.now();
   const started = Promise.withResolvers<AbortSignal>();
   const work = ({ signal }: { signal: AbortSignal }) => {
@@ -43,7 +43,7 @@ it.each<[string | undefined, CronHandlerOptions, number, string]>([
 it.each<[CronHandlerOptions, number]>([
   [{}, 9300],
   [{ waitMs: 9990 }, 9900],
-])("with ten seconds and %j, work of %i ms succeeds for its duplicate too", async (options, workMs) => {
+])("vercelCron with a 10 s deadline and options %j runs a %i ms job once and returns 200 to a duplicate", async (options, workMs) => {
   const work = vi.fn(async ({ signal }: { signal: AbortSignal }) => {
     await new Promise((resolve) => setTimeout(resolve, workMs));
     signal.throwIfAborted();

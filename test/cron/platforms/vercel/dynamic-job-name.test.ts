@@ -19,7 +19,7 @@ function delivery(query: string, schedule?: string, secret = CRON_SECRET): Reque
 
 const taskOf = (request: Request) => new URL(request.url).searchParams.get("task");
 
-onEveryEngine("a route whose job is named by a function", (f) => {
+onEveryEngine("a cron route that gets its job name from a function", (f) => {
   let namespace: string;
   const options = () => ({
     namespace,
@@ -40,7 +40,7 @@ onEveryEngine("a route whose job is named by a function", (f) => {
     vi.unstubAllEnvs();
   });
 
-  it("runs a quick task beside a slow one, and each of them once", async () => {
+  it("runs a quick task while a slow task is still running, and runs each only once", async () => {
     const [began, mayEnd] = [gate(), gate()];
     const handler = vi.fn(async (request: Request) => {
       if (taskOf(request) === "backup") {
@@ -63,7 +63,7 @@ onEveryEngine("a route whose job is named by a function", (f) => {
     expect(handler).toHaveBeenCalledTimes(2);
   });
 
-  it("watches each task by its own schedule, also after a start by hand", async () => {
+  it("tracks missed runs against each task's own schedule, even after a manual run", async () => {
     const route = vercelCron(taskOf, () => {}, options());
     await route(delivery("?task=backup", NIGHTLY));
     await route(delivery("?task=sync", HOURLY));
@@ -72,7 +72,7 @@ onEveryEngine("a route whose job is named by a function", (f) => {
     expect(await jobs()).toEqual({ backup: `succeeded ${NIGHTLY}`, sync: `missed ${HOURLY}` });
   });
 
-  it("passes all arguments to the function, and waits for its name", async () => {
+  it("passes all route arguments to the name function and awaits its result", async () => {
     type Context = { params: Promise<{ task: string }> };
     const route = withVercelCron(
       async (_request, { params }) => (await params).task,
@@ -83,7 +83,7 @@ onEveryEngine("a route whose job is named by a function", (f) => {
     expect(await jobs()).toEqual({ backup: `succeeded ${NIGHTLY}` });
   });
 
-  it("gives a preview its own jobs", async () => {
+  it("appends @preview to the job name in a preview deployment", async () => {
     vi.stubEnv("VERCEL_ENV", "preview");
     await vercelCron(taskOf, () => {}, options())(delivery("?task=backup", NIGHTLY));
     expect(Object.keys(await jobs())).toEqual(["backup@preview"]);
@@ -92,8 +92,8 @@ onEveryEngine("a route whose job is named by a function", (f) => {
   describe.each([
     ["vercelCron", vercelCron],
     ["withVercelCron", withVercelCron as typeof vercelCron],
-  ])("in %s", (_, wrap) => {
-    it("does not call the function for a request without the secret", async () => {
+  ])("with %s", (_, wrap) => {
+    it("returns 401 without calling the name function if the secret is wrong", async () => {
       const name = vi.fn(taskOf);
       const answer = await wrap(name, () => {}, options())(delivery("?task=backup", NIGHTLY, "another"));
       expect(answer.status).toBe(401);
@@ -104,7 +104,7 @@ onEveryEngine("a route whose job is named by a function", (f) => {
       [undefined, null, "", " ", "cron:null", "undefined-task", "[object Object]", ["a", "b"]].map((name) => [
         name,
       ]),
-    )("answers 400 to the name %j, and neither runs nor lists a job", async (name) => {
+    )("returns 400 and doesn't run or list a job if the name function returns %j", async (name) => {
       const handler = vi.fn();
       const answer = await wrap(() => name as string, handler, options())(delivery("", NIGHTLY));
       expect(answer.status).toBe(400);
@@ -113,20 +113,20 @@ onEveryEngine("a route whose job is named by a function", (f) => {
       expect(await jobs()).toEqual({});
     });
 
-    it("leaves an error of the function to the framework", async () => {
+    it("rethrows an error from the name function without calling the handler", async () => {
       const [error, handler] = [new Error("no such task"), vi.fn()];
       const route = wrap(() => Promise.reject(error), handler, options());
       await expect(route(delivery("", NIGHTLY))).rejects.toBe(error);
       expect(handler).not.toHaveBeenCalled();
     });
 
-    it("still refuses a wrong option when the route is loaded", () => {
+    it("throws for an invalid option when the route is created", () => {
       expect(() => wrap(taskOf, () => {}, { attempts: 0 })).toThrow("attempts must be");
     });
   });
 });
 
-it("the function may declare fewer parameters than the handler, or a narrower request", () => {
+it("a job name function can be typed with fewer parameters than the handler, or with a Request subtype", () => {
   const fewer = withVercelCron(taskOf, (_request: Request, _context: { id: string }) => new Response());
   expectTypeOf(fewer).parameters.toEqualTypeOf<[Request, { id: string }]>();
   type NextRequest = Request & { nextUrl: URL };

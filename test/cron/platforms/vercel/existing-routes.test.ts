@@ -18,7 +18,7 @@ function delivery(headers: Record<string, string> = { "x-vercel-cron-schedule": 
   });
 }
 
-onEveryEngine("an existing route", (f) => {
+onEveryEngine("wrapping an existing cron route", (f) => {
   const options = () => ({
     env: { UPSTASH_REDIS_REST_URL: f.gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN, CRON_SECRET },
   });
@@ -35,8 +35,8 @@ onEveryEngine("an existing route", (f) => {
   describe.each([
     ["vercelCron", vercelCron],
     ["withVercelCron", withVercelCron as typeof vercelCron],
-  ])("in %s", (_, wrap) => {
-    it("answers with its own response, and has failed from 500 on", async () => {
+  ])("with %s", (_, wrap) => {
+    it("returns the handler's response and records the run as failed if the status is 5xx", async () => {
       const job = f.name();
       const responses = [503, 500, 202].map((status) => new Response("mine", { status }));
       const fn = vi.fn(() => responses[fn.mock.calls.length - 1] as Response);
@@ -49,13 +49,13 @@ onEveryEngine("an existing route", (f) => {
       expect(fn).toHaveBeenCalledTimes(3);
     });
 
-    it("is tried again within a delivery only if it asks for that", async () => {
+    it("retries the handler within one delivery if attempts is set", async () => {
       const fn = vi.fn(() => new Response(null, { status: 500 }));
       expect((await wrap(f.name(), fn, { ...options(), attempts: 2 })(delivery())).status).toBe(500);
       expect(fn).toHaveBeenCalledTimes(2);
     });
 
-    it("says why it has not run if the database does not answer, or is not set", async () => {
+    it("returns 503 if the database is unreachable, or 500 if it isn't configured, with the reason", async () => {
       const store = restStore({
         url: f.gateway.url,
         token: TOKEN,
@@ -74,7 +74,7 @@ onEveryEngine("an existing route", (f) => {
       ]);
     });
 
-    it("passes a redirect on to its framework, as a success", async () => {
+    it("rethrows a Next.js redirect and records the run as succeeded", async () => {
       const job = f.name();
       const redirect = Object.assign(new Error("NEXT_REDIRECT"), {
         digest: "NEXT_REDIRECT;replace;/done;307;",
@@ -83,14 +83,14 @@ onEveryEngine("an existing route", (f) => {
       expect(await stateOf(job)).toBe("succeeded");
     });
 
-    it("may take longer than five minutes, as maxDuration allows", async () => {
+    it("lets the handler run for longer than five minutes", async () => {
       const slow = () => goTo(Date.now() + 13 * MINUTE_MS).then(() => new Response("done"));
       const job = f.name();
       expect(await (await wrap(job, slow, options())(delivery())).text()).toBe("done");
       expect(await stateOf(job)).toBe("succeeded");
     });
 
-    it("says what it takes if it is called without a request", async () => {
+    it("throws an error that lists the accepted arguments if called without a request", async () => {
       await expect(wrap("report", () => {})({} as never)).rejects.toThrow(
         "It accepts a Request, Node's (req, res)",
       );
@@ -107,7 +107,7 @@ onEveryEngine("an existing route", (f) => {
       "h3 2",
       () => [{ req: delivery(), headers: delivery().headers, url: new URL("https://app.example/cron") }],
     ],
-  ])("of %s gets its own arguments, once", async (_, createArguments) => {
+  ])("passes %s arguments to the handler unchanged and skips a duplicate delivery", async (_, createArguments) => {
     const handler = vi.fn((..._args: unknown[]) => "mine");
     const route: (...args: never[]) => Promise<unknown> = withVercelCron(f.name(), handler, options());
     const args = createArguments() as never[];
@@ -117,7 +117,7 @@ onEveryEngine("an existing route", (f) => {
     expect(handler.mock.calls[0]?.every((arg, i) => arg === args[i])).toBe(true);
   });
 
-  it("of Hono keeps its context and its types", async () => {
+  it("passes Hono's context to the handler, skips a duplicate, and returns 401 without the secret", async () => {
     const app = new Hono().get(
       "/cron",
       withVercelCron(f.name(), (c: Context) => c.json({ path: c.req.path }), options()),
@@ -127,7 +127,7 @@ onEveryEngine("an existing route", (f) => {
     expect((await app.request("/cron")).status).toBe(401);
   });
 
-  it("of h3 has failed if it sets the status 500 and returns data", async () => {
+  it("records a failed run if an h3 handler sets status 500 and returns data", async () => {
     const job = f.name();
     const handler = (event: { req: Request; res: { status?: number } }) => {
       event.res.status = 500;
@@ -139,13 +139,13 @@ onEveryEngine("an existing route", (f) => {
     expect(await stateOf(job)).toBe("failed");
   });
 
-  it("throws its own error to its framework, after one try", async () => {
+  it("rethrows the handler's error and records a failed run after one attempt", async () => {
     const [job, handler] = [f.name(), vi.fn(fails("no rows"))];
     await expect(withVercelCron(job, handler, options())(delivery())).rejects.toThrow("no rows");
     expect([await stateOf(job), handler.mock.calls.length]).toEqual(["failed", 1]);
   });
 
-  it("answers with the function's result, also to a duplicate, and succeeds with one that is not JSON", async () => {
+  it("vercelCron returns the job's result, even to a duplicate, and omits a result it can't serialize", async () => {
     const route = vercelCron(f.name(), () => ({ removed: 7, bytes: 10n }), options());
     for (const outcome of ["ran", "skipped"])
       expect(await (await route(delivery())).json()).toMatchObject({
@@ -158,13 +158,13 @@ onEveryEngine("an existing route", (f) => {
     expect([answer.status, await answer.text()]).toEqual([200, expect.stringContaining("was omitted")]);
   });
 
-  it("is a preview by the process's variables, also if env has only its own", async () => {
+  it("reads VERCEL_ENV from process.env to detect a preview deployment, even if the env option is set", async () => {
     vi.stubEnv("VERCEL_ENV", "preview");
     const answer = await vercelCron("report", () => {}, { ...options(), namespace: f.name() })(delivery());
     expect(await answer.json()).toMatchObject({ job: "report@preview" });
   });
 
-  it("tells a start by hand that looks like a late delivery what to do, and that works", async () => {
+  it("returns 409 for a manual run with schedule headers, says to omit them, and then runs without them", async () => {
     const fn = vi.fn();
     const route = vercelCron(f.name(), fn, options());
     await route(delivery());
@@ -178,7 +178,7 @@ onEveryEngine("an existing route", (f) => {
     expect(fn).toHaveBeenCalledTimes(2);
   });
 
-  it("takes a backup trigger with the schedule's name and expression for the scheduled run", async () => {
+  it("treats a backup trigger with the same schedule name and expression as the scheduled run", async () => {
     const fn = vi.fn();
     const route = vercelCron(f.name(), fn, options());
     const backup = { "x-vercel-schedule-name": "nightly", "x-vercel-schedule-expression": NIGHTLY };
@@ -192,7 +192,7 @@ onEveryEngine("an existing route", (f) => {
     expect(fn).toHaveBeenCalledTimes(2);
   });
 
-  it("in cron.run, as for QStash, has failed with a 500, and answerFor answers with that", async () => {
+  it("cron.run treats a returned 503 response as a failure, and answerFor returns that response", async () => {
     const { cron } = cronClient(f);
     const run = { job: f.name(), occurrence: "msg_1" };
     const response = new Response("later", { status: 503 });

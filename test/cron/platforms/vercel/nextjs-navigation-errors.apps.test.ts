@@ -18,10 +18,10 @@ const next: Navigation = requireInExample("next/navigation");
 
 it.each([
   ["redirect()", () => next.redirect("/orders/1")],
-  ["redirect() of a Server Action", () => next.redirect("/orders?ids=1;2", "push")],
+  ["redirect() in a Server Action", () => next.redirect("/orders?ids=1;2", "push")],
   ["permanentRedirect()", () => next.permanentRedirect("https://example.com/")],
   ["notFound()", () => next.notFound()],
-])("%s ends a success, and Next accepts its repetition", async (_, end) => {
+])("once() treats %s as a success and replays it as an error that Next.js recognizes", async (_, end) => {
   const once = createOnce({ store: memoryStore() });
   const action = vi.fn(end);
   const call = () => once("order", action).catch((error: unknown) => error);

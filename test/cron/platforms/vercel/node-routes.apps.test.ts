@@ -41,7 +41,7 @@ async function start(route: (req: IncomingMessage, res: ServerResponse) => Promi
   };
 }
 
-it("vercelCron writes its answer to res: the result, a skip, a refusal", async () => {
+it("vercelCron writes the response to res for a completed run, a skipped run, and a 401", async () => {
   const { call } = await start(vercelCron("job", () => ({ sent: 3 }), options));
   expect(await (await call()).json()).toMatchObject({ outcome: "ran", result: { sent: 3 } });
   expect(await (await call()).json()).toMatchObject({ outcome: "skipped" });
@@ -64,7 +64,7 @@ it("vercelCron sends a returned Response with all its cookies", async () => {
   ]);
 });
 
-it("vercelCron leaves an answer that the function has written, and does not try again after it", async () => {
+it("vercelCron keeps a 500 response that the job wrote to res and doesn't retry", async () => {
   const { call, states } = await start(
     vercelCron("job", (_run, _req, res) => res.writeHead(500).end("mine"), {
       ...options,
@@ -75,7 +75,7 @@ it("vercelCron leaves an answer that the function has written, and does not try 
   expect(await states()).toEqual(["failed"]);
 });
 
-it("withVercelCron waits for a handler that answers after it has returned, and takes its 500 for a failure", async () => {
+it("withVercelCron waits for a response sent after the handler returns, and records a 500 as a failure", async () => {
   const statuses = [500, 200];
   function handler(_req: IncomingMessage, res: ServerResponse): void {
     setTimeout(() => res.writeHead(statuses.shift() ?? 404).end("mine"), 20);
@@ -93,7 +93,7 @@ it("withVercelCron waits for a handler that answers after it has returned, and t
 it.each([
   ["succeeded", (res: ServerResponse) => res.end()],
   ["failed", (res: ServerResponse) => res.destroy()],
-])("withVercelCron keeps the lock if the caller leaves, until the handler has %s", async (state, finish) => {
+])("withVercelCron holds the lock after the client disconnects, until the handler has %s", async (state, finish) => {
   const closed = Promise.withResolvers<ServerResponse>();
   const leaving = new AbortController();
   const handler = vi.fn((_req: IncomingMessage, res: ServerResponse) => {
@@ -109,7 +109,7 @@ it.each([
   expect(await states()).toContain(state);
 });
 
-it.each([408, 503])("the %i of a timeout beside a handler at work uses up an attempt", async (status) => {
+it.each([408, 503])("withVercelCron counts an attempt if a timeout sends %i while the handler is still running", async (status) => {
   const working = gate();
   const rest = gate();
   const handler = vi.fn((_req: IncomingMessage, _res: ServerResponse) => {
@@ -129,7 +129,7 @@ it.each([408, 503])("the %i of a timeout beside a handler at work uses up an att
   expect(handler).toHaveBeenCalledTimes(1);
 });
 
-it("withVercelCron has failed if its handler begins a response and then passes on an error", async () => {
+it("withVercelCron records a failure if the handler starts a response and then calls next(error)", async () => {
   const error = new Error("no");
   function handler(_req: IncomingMessage, res: ServerResponse, next: (error: Error) => void): void {
     res.write("begun", () => next(error));
@@ -163,19 +163,19 @@ function startInExpress(route: RequestHandler) {
 }
 
 const PASSING_ON: Readonly<Record<string, RequestHandler>> = {
-  "before it answers": (_req, _res, next) => next(new Error("no")),
+  "before responding": (_req, _res, next) => next(new Error("no")),
   "through req.next": (req) => req.next?.(new Error("no")),
   "through res.sendFile": (_req, res) => res.sendFile(`${import.meta.dirname}/no-such-file`),
   "from a callback": (_req, _res, next) => void setImmediate(() => next(new Error("no"))),
-  "as a text, after it has begun to answer": (_req, res, next) => void res.write("begun", () => next("no")),
-  "as an object, after it has answered": (_req, res, next) => {
+  "as a string, after starting the response": (_req, res, next) => void res.write("begun", () => next("no")),
+  "as an object, after ending the response": (_req, res, next) => {
     res.end("done");
     next({ reason: "no" });
   },
 };
 
 it.each(Object.entries(PASSING_ON))(
-  "withVercelCron has failed if its handler passes on an error %s",
+  "withVercelCron records a failure and doesn't retry if the handler passes an error to Express %s",
   async (_, passOn) => {
     const handler = vi.fn(passOn);
     const { call, states } = await startInExpress(
@@ -187,27 +187,27 @@ it.each(Object.entries(PASSING_ON))(
   },
 );
 
-it("vercelCron has failed if its function passes on an error, and leaves the answer to the app", async () => {
+it("vercelCron records a failure and lets the app's error handler respond if the job calls next(error)", async () => {
   const route = vercelCron("job", (_run, ...[, , next]: Parameters<RequestHandler>) => next("no"), options);
   const { call, states } = await startInExpress(route);
   expect(await (await call()).text()).toBe("sorry");
   expect(await states()).toEqual(["failed"]);
 });
 
-it("vercelCron has failed if its function returns an error", async () => {
+it("vercelCron returns 500 and records a failure if the job returns an Error", async () => {
   const { call, states } = await start(vercelCron("job", () => new Error("no"), options));
   expect((await call()).status).toBe(500);
   expect(await states()).toEqual(["failed"]);
 });
 
-it.each([undefined, null, "route"])("next(%s) passes on no error", async (value) => {
+it.each([undefined, null, "route"])("withVercelCron records a success and continues to the next route if the handler calls next(%s)", async (value) => {
   const handler: RequestHandler = (_req, _res, next) => next(value);
   const { call, states } = await startInExpress(withVercelCron("job", handler, options));
   expect(await (await call()).text()).toBe("the next route");
   expect(await states()).toEqual(["succeeded"]);
 });
 
-it("withVercelCron has failed if its handler returns an error, as those of Nuxt may", async () => {
+it("withVercelCron records a failure if a Nuxt-style handler returns an Error", async () => {
   const error = new Error("no");
   const route = withVercelCron("job", (_event: { node: { req: IncomingMessage } }) => error, options);
   const { call, states } = await start(async (req, res) => {
@@ -219,7 +219,7 @@ it("withVercelCron has failed if its handler returns an error, as those of Nuxt 
 });
 
 it.each(["its caller leaves", "its time is up"])(
-  "a handler that has returned without ending its response is logged when %s, and may still end it",
+  "withVercelCron warns about a handler that returned without ending its response when %s",
   async (moment) => {
     const caller = new AbortController();
     let end = () => {};
@@ -238,7 +238,7 @@ it.each(["its caller leaves", "its time is up"])(
   },
 );
 
-it("nothing is logged for a handler that has ended its response and returns after its caller has gone", async () => {
+it("withVercelCron doesn't warn if the handler ends its response and returns after the connection closes", async () => {
   const { call, states } = await start(
     withVercelCron("job", (_req, res) => new Promise((resolve) => res.end().once("close", resolve)), options),
   );
@@ -247,7 +247,7 @@ it("nothing is logged for a handler that has ended its response and returns afte
   expect(console.warn).not.toHaveBeenCalled();
 });
 
-it("Vercel is asked to keep the function alive until a run that has answered is recorded", async () => {
+it("withVercelCron uses Vercel's waitUntil to record a run that continues after the response is sent", async () => {
   const kept: Promise<unknown>[] = [];
   vi.stubGlobal(Symbol.for("@vercel/request-context"), {
     get: () => ({ waitUntil: (work: Promise<unknown>) => void kept.push(work) }),
@@ -260,7 +260,7 @@ it("Vercel is asked to keep the function alive until a run that has answered is 
   expect(await recorded).toMatchObject([{ state: "succeeded" }]);
 });
 
-it("an event of h3 1 has failed if its handler sets the status 500 and returns data", async () => {
+it("withVercelCron records a failure if an h3 v1 handler sets status 500 and returns data", async () => {
   const handler = ({ node }: { node: { req: IncomingMessage; res: ServerResponse } }) => {
     node.res.statusCode = 500;
     return "mine";

@@ -28,11 +28,11 @@ beforeEach(() => {
 });
 afterEach(() => void vi.restoreAllMocks());
 
-describe("a handler that refuses the backup trigger", () => {
+describe("a cron handler whose own authentication rejects a request", () => {
   const fromVercel = { "user-agent": "vercel-cron/1.0" };
   const isFromVercel = (request: Request) => request.headers.get("user-agent") === "vercel-cron/1.0";
 
-  it.each([401, 403])("with %i has not done its work, so Vercel's delivery runs", async (status) => {
+  it.each([401, 403])("runs again for Vercel's delivery after returning %i to a backup scheduler", async (status) => {
     const handler = vi.fn((request: Request) =>
       isFromVercel(request) ? new Response("sent") : new Response("who are you?", { status }),
     );
@@ -45,13 +45,13 @@ describe("a handler that refuses the backup trigger", () => {
     expect(await states()).toEqual(["failed", "succeeded"]);
   });
 
-  it("has its answer passed on by vercelCron too", async () => {
+  it("has its 401 response returned by vercelCron, and the run is recorded as failed", async () => {
     const refusal = new Response(null, { status: 401 });
     expect(await vercelCron("job", () => refusal, options)(delivery())).toBe(refusal);
     expect(await states()).toEqual(["failed"]);
   });
 
-  it("may set the status on the response of its framework", async () => {
+  it("is recorded as failed if it sets status 401 on the framework's response object", async () => {
     const handler = (event: { req: Request; res: { status?: number } }) => {
       event.res.status = 401;
     };
@@ -61,7 +61,7 @@ describe("a handler that refuses the backup trigger", () => {
 });
 
 it.each([409, 429, 503])(
-  "a handler that is busy, and answers %i, gets its further attempts",
+  "withVercelCron retries a handler that returns %i if attempts remain",
   async (status) => {
     const handler = vi.fn(() => new Response("sent")).mockReturnValueOnce(new Response(null, { status }));
     const route = withVercelCron("job", handler, { ...options, attempts: 3, backoff: { firstMs: 1 } });
@@ -70,7 +70,7 @@ it.each([409, 429, 503])(
   },
 );
 
-it("a refusal on the response of the framework leaves the only attempt to the next delivery", async () => {
+it("withVercelCron doesn't count a 429 set on the framework's response object against attempts", async () => {
   const statuses = [429, 200];
   const handler = (event: { req: Request; res: { status?: number } }) => {
     event.res.status = statuses.shift() ?? 500;
@@ -80,23 +80,23 @@ it("a refusal on the response of the framework leaves the only attempt to the ne
   expect(await states()).toEqual(["failed", "succeeded"]);
 });
 
-it("a handler that answers 404 because it has found nothing to do has succeeded", async () => {
+it("withVercelCron records a run as succeeded if the handler returns 404", async () => {
   await withVercelCron("job", () => new Response("no subscribers", { status: 404 }), options)(delivery());
   expect(await states()).toEqual(["succeeded"]);
 });
 
 describe.each([
-  ["as it is", CRON_SECRET],
-  ["escaped", encodeURIComponent(CRON_SECRET)],
-])("the secret in the query, %s,", (_, key) => {
-  it("does not make a backup trigger a schedule of its own", async () => {
+  ["unescaped", CRON_SECRET],
+  ["URL-encoded", encodeURIComponent(CRON_SECRET)],
+])("CRON_SECRET in the query string (%s)", (_, key) => {
+  it("is ignored when detecting duplicate deliveries", async () => {
     const handler = vi.fn(() => new Response());
     const route = withVercelCron("job", handler, options);
     for (const query of ["", `?key=${key}`]) await route(delivery(query));
     expect(handler).toHaveBeenCalledOnce();
   });
 
-  it("is not in the name of an occurrence, which still has the rest of the query", async () => {
+  it("is left out of the occurrence ID and the history, while other query parameters are kept", async () => {
     const route = vercelCron("job", () => {}, options);
     await route(delivery());
     const answer = await route(delivery(`?key=${key}&full=1`));
@@ -108,7 +108,7 @@ describe.each([
   });
 });
 
-it("a SvelteKit route that takes GET and POST, and only parts of its event, runs once for both", async () => {
+it("withVercelCron runs a SvelteKit handler once for a POST and a GET of the same occurrence", async () => {
   const handler = vi.fn(({ request, url }: { request: Request; url: URL }) =>
     Response.json({ method: request.method, origin: url.origin }),
   );
@@ -122,7 +122,7 @@ it("a SvelteKit route that takes GET and POST, and only parts of its event, runs
   expect(handler).toHaveBeenCalledOnce();
 });
 
-it("a handler without parameters runs once for three deliveries at once, and each gets a 200", async () => {
+it("withVercelCron runs a parameterless handler once for three concurrent deliveries, and all get 200", async () => {
   const [began, mayEnd] = [gate(), gate()];
   const handler = vi.fn(async () => {
     began.open();
