@@ -8,8 +8,8 @@ const TTL_MS = 10_000;
 /** The TTL minus the drift allowance: 1% for clock rates and 2 ms for millisecond rounding. */
 const RELIABLE_MS = 9898;
 
-onEveryEngine("P1 exclusion", (fixture) => {
-  it("P1 a lease counts from before its request was sent, whichever direction is slow", async () => {
+onEveryEngine("P1 mutual exclusion", (fixture) => {
+  it("P1 a lease's remaining time excludes both request and reply latency", async () => {
     const clock = manualClock();
     const slow = async (...request: Parameters<typeof fetch>) => {
       clock.freeze(300);
@@ -24,7 +24,7 @@ onEveryEngine("P1 exclusion", (fixture) => {
     expect(await lease.extend(TTL_MS)).toBe(RELIABLE_MS - 800);
   });
 
-  it("P1 a grant whose first reply was lost has its whole TTL from the request that was answered", async () => {
+  it("P1 a lease gets its full TTL from the retry if the first acquire reply is lost", async () => {
     const { locks, network } = await fixture.warmClient();
     network.fail({ action: "drop-reply" });
     const lease = await locks.acquire(fixture.name(), { ttlMs: TTL_MS });
@@ -36,7 +36,7 @@ onEveryEngine("P1 exclusion", (fixture) => {
     expect(expiresAt - since).toBeGreaterThanOrEqual(TTL_MS + 24);
   });
 
-  it("P1 a lease that expired before the reply arrived is not granted, and is released", async () => {
+  it("P1 acquire() rejects as unavailable and frees the lock if the lease expires before the reply arrives", async () => {
     const clock = manualClock();
     let late = false;
     const { locks, events } = await fixture.warmClient({

@@ -39,21 +39,21 @@ const paths: Record<string, (scene: Scene) => Promise<unknown>> = {
     await hear(lease?.release());
     await hear(lease?.extend());
   },
-  "contention and its timeout": async ({ hear, f, locks, name }) => {
+  "a contended lock and an acquire timeout": async ({ hear, f, locks, name }) => {
     const lease = await f.client().locks.acquire(name);
     await hear(locks.tryAcquire(name, held));
     await hear(locks.acquire(name, { ...held, waitMs: 50 }));
     await hear(locks.acquire(name, { ...held, signal: AbortSignal.timeout(50) }));
     await lease.release();
   },
-  "a lease that is taken away": async ({ hear, locks, name }) => {
+  "a force-released lease": async ({ hear, locks, name }) => {
     const lease = (await hear(locks.acquire(name, held))) as Lease;
     await hear(locks.forceRelease(name));
     await hear(lease.extend());
     await hear(async () => lease.signal.throwIfAborted());
     await hear(lease.release());
   },
-  "a lease that runs out, and its attempt repeated": async ({ hear, locks, name }) => {
+  "an expired lease whose attemptId is reused": async ({ hear, locks, name }) => {
     const lease = (await hear(locks.acquire(name, { ...held, ttlMs: 300 }))) as Lease;
     await eventually(() => lease.signal.aborted, true);
     await hear(async () => lease.signal.throwIfAborted());
@@ -67,7 +67,7 @@ const paths: Record<string, (scene: Scene) => Promise<unknown>> = {
     await eventually(() => lease.signal.aborted, true);
     await hear(async () => lease.signal.throwIfAborted());
   },
-  "a name in use by something else": async ({ hear, f, locks, name }) => {
+  "a lock key that holds other data": async ({ hear, f, locks, name }) => {
     const { locks: other, network } = f.client({ namespace: NAMESPACE });
     await other.inspect(name);
     for (const key of network.requests.flatMap(keysOf)) await f.gateway.command("SET", key, "something else");
@@ -76,7 +76,7 @@ const paths: Record<string, (scene: Scene) => Promise<unknown>> = {
   "a wrong token": async ({ hear, client, name }) => {
     await hear(client(fetch, WRONG_TOKEN).acquire(name, held));
   },
-  "mistakes in arguments": async ({ hear, locks, name }) => {
+  "invalid arguments": async ({ hear, locks, name }) => {
     await hear(locks.acquire(name, { ...held, ttlMs: -1 }));
     await hear(locks.acquire(name, { attemptId: `${ATTEMPT} ` }));
     await hear(() => restStore({ url: "http://127.0.0.1", token: `${TOKEN}\n` }));
@@ -94,12 +94,12 @@ const faults: Record<string, Omit<Fault, "times">> = {
   "lost requests": { action: "drop-request" },
   silence: { action: "hang" },
   "server errors": { action: "status", status: 500 },
-  "an empty script cache": { action: "flush-scripts" },
+  "script cache flushes": { action: "flush-scripts" },
   "duplicated requests": { action: "duplicate" },
   "late replies": { action: "delay-reply", delayMs: 120 },
 };
 for (const [what, fault] of Object.entries(faults))
-  paths[`${what} all along`] = async ({ hear, f, locks, name }) => {
+  paths[`${what} on every request`] = async ({ hear, f, locks, name }) => {
     const lease = (await hear(locks.acquire(name, { ...held, renew: true }))) as Lease;
     f.gateway.faults.inject({ ...fault, times: Number.POSITIVE_INFINITY });
     await hear(locks.tryAcquire(f.name(), { ttlMs: 300, attemptId: ATTEMPT }));
@@ -133,9 +133,9 @@ function secretsIn(words: readonly string[]): Set<string> {
   return new Set([TOKEN, WRONG_TOKEN, ATTEMPT, ...owners]);
 }
 
-onEveryEngine("P10 secrets stay", (f) => {
+onEveryEngine("P10 secrets stay secret", (f) => {
   for (const [path, walk] of Object.entries(paths))
-    it(`${path}: contains no token, owner or attempt id`, async () => {
+    it(`no database token, owner token, or attempt ID leaks into errors, events, logs, or URLs: ${path}`, async () => {
       const events: LockEvent[] = [];
       const things: unknown[] = [];
       const networks: FaultyFetch[] = [];

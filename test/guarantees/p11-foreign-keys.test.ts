@@ -6,14 +6,14 @@ import { keysOf } from "../support/keys.ts";
 
 /** Data that another application may have stored under the same key. */
 const foreign: Record<string, (key: string) => string[]> = {
-  "a text": (key) => ["SET", key, "a cached page"],
-  "an empty text": (key) => ["SET", key, ""],
+  "a plain string": (key) => ["SET", key, "a cached page"],
+  "an empty string": (key) => ["SET", key, ""],
   "a number": (key) => ["SET", key, "42"],
   JSON: (key) => ["SET", key, '{"kind":"mutex"}'],
-  "bytes that look like a record": (key) => ["SET", key, "mutex 1 2 3 4"],
+  "a string that resembles a lock record": (key) => ["SET", key, "mutex 1 2 3 4"],
   "a record of another kind": (key) => ["SET", key, "semaphore 1 0 0 - - - "],
   "a hash": (key) => ["HSET", key, "field", "value"],
-  "a hash with our fields": (key) => ["HSET", key, "kind", "cache", "owner", "me"],
+  "a hash with Holdfast's field names": (key) => ["HSET", key, "kind", "cache", "owner", "me"],
   "a hash with the fields of a latch": (key) => ["HSET", key, "count", "1", "left", "1"],
   "a list": (key) => ["RPUSH", key, "a", "b"],
   "a set": (key) => ["SADD", key, "a", "b"],
@@ -33,9 +33,9 @@ async function keyOfFreeName(f: Fixture, name: string): Promise<string> {
   return key;
 }
 
-onEveryEngine("P11 a name whose key holds other data", (f) => {
+onEveryEngine("P11 a lock whose Redis key holds other data", (f) => {
   for (const [what, put] of Object.entries(foreign))
-    it(`${what}: every method reports it and changes nothing`, async () => {
+    it(`rejects every method with kind-mismatch and leaves the key unchanged if it holds ${what}`, async () => {
       const name = f.name();
       const key = await keyOfFreeName(f, name);
       await f.gateway.command(...put(key));
@@ -56,7 +56,7 @@ onEveryEngine("P11 a name whose key holds other data", (f) => {
     });
 
   for (const [what, put] of Object.entries(foreign))
-    it(`${what} replaces the record of a held lease: the holder is notified, and the data is kept`, async () => {
+    it(`fails extend() and release() and keeps the key if a held lock is overwritten with ${what}`, async () => {
       const name = f.name();
       const key = await keyOfFreeName(f, name);
       const lease = await f.client().locks.acquire(name);

@@ -46,7 +46,7 @@ it.each<[text: RegExp, options: unknown]>([
   [/weight is only for semaphores/, { weight: 2 }],
   [/unknown option "timeout".*ttlMs.*renew.*signal/, { timeout: 1000 }],
   [/options must be an object/, 5000],
-])("P12 acquire rejects with %s", async (text, options) => {
+])("P12 acquire() rejects invalid options without sending a request: %s", async (text, options) => {
   await expectMistake(() => locks.acquire("name", bad(options)), text);
 });
 
@@ -80,7 +80,7 @@ it.each<[text: RegExp, call: () => Promise<unknown>]>([
   [/guarded key/, () => guard.set("", "value", { fence: 1 })],
   [/hash tag/, () => guard.set("a}b", "value", { fence: 1 })],
   [/\{name\}:fence are reserved for fencing tokens/, () => guard.set("{a}:fence", "value", { fence: 1 })],
-])("P12 a call rejects with %s", async (text, call) => {
+])("P12 an async method rejects invalid arguments without sending a request: %s", async (text, call) => {
   await expectMistake(call, text);
 });
 
@@ -102,6 +102,6 @@ it.each<[text: RegExp, call: () => unknown]>([
   [/parse JSON text first/, () => locks.adopt(JSON.stringify(leaseJson))],
   [/newer version.*upgrade/, () => locks.adopt({ ...leaseJson, version: 2 })],
   [/owner/, () => locks.adopt({ ...leaseJson, owner: undefined })],
-])("P12 a function throws %s", (text, call) => {
+])("P12 a synchronous call throws on invalid arguments without sending a request: %s", (text, call) => {
   expectThrownMistake(call, text);
 });

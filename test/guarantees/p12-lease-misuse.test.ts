@@ -3,7 +3,7 @@ import { onEveryEngine } from "../support/fixture.ts";
 import { expectMistake } from "../support/usage-errors.ts";
 
 onEveryEngine("P12 leases", (f) => {
-  it("release() twice, also at the same time, returns the same and sends one request", async () => {
+  it('repeated release() calls all return "released", and send no request once the lease is released', async () => {
     const { locks, network } = f.client();
     const lease = await locks.acquire(f.name());
     network.clear();
@@ -14,7 +14,7 @@ onEveryEngine("P12 leases", (f) => {
     expect(network.requests.length).toBe(asked);
   });
 
-  it("extend() after release() is invalid-argument, and sends nothing", async () => {
+  it("extend() after release() rejects with invalid-argument without sending a request", async () => {
     const { locks, network } = f.client();
     const lease = await locks.acquire(f.name());
     await lease.release();
@@ -23,7 +23,7 @@ onEveryEngine("P12 leases", (f) => {
     expect(network.requests).toEqual([]);
   });
 
-  it("extend() after the loss rejects with it, and sends nothing", async () => {
+  it('extend() on a lease known to be lost rejects with code "lost" without sending a request', async () => {
     const { locks, network } = f.client();
     const name = f.name();
     const lease = await locks.acquire(name);
@@ -35,7 +35,7 @@ onEveryEngine("P12 leases", (f) => {
     expect(network.requests).toEqual([]);
   });
 
-  it("an adopted lease sends nothing until it is used, and is not reliable before", async () => {
+  it("adopt() sends no request, and remainingMs() is 0 until the lease is extended", async () => {
     const names = [f.name(), f.name()];
     const lease = await f.client().locks.acquireAll(names, { metadata: { job: [1] } });
     const { locks, network } = f.client();

@@ -34,7 +34,7 @@ onRealEngine("P8 a process that uses locks", (f) => {
       }),
     );
 
-  it("stays alive while it waits for the end of its leadership, or of the lease that a function runs under", async () => {
+  it("stays alive while awaiting the abort signal of a leadership or a locks.request() lease", async () => {
     const played = await play(
       `const leadership = await locks.election(name).campaign({ ttlMs: 5000, maxHoldMs: 5000 });
       await aborted(leadership.signal);
@@ -47,7 +47,7 @@ onRealEngine("P8 a process that uses locks", (f) => {
     expect(played.map(({ said }) => said)).toEqual([["max-hold"], ["max-hold"]]);
   });
 
-  it("ends when its work is done, also after a wait, a timeout or an election, with a renewed lease, or with a silent store", async () => {
+  it("exits promptly when done, even after a wait, timeout, election, renewal, or unresponsive store", async () => {
     const played = await play(
       `const lease = await others.acquire(name);
       const waiting = locks.request(name, async () => {});

@@ -12,10 +12,10 @@ import { byAnn } from "./app.ts";
 const other = createRequire(import.meta.url)("hono") as { Hono: new () => Hono };
 const { validator } = createRequire(import.meta.url)("hono/validator") as typeof import("hono/validator");
 
-onEveryEngine("an app with another copy of Hono than ours", (fixture) => {
+onEveryEngine("an app that uses a different copy of Hono than Holdfast does", (fixture) => {
   const redis = () => ({ url: fixture.gateway.url, token: TOKEN });
 
-  it("replays responses, frees the key after a refusal, and gets problems instead of 500", async () => {
+  it("replays responses, accepts a corrected request, and returns 400 or 422 for key errors", async () => {
     let runs = 0;
     const app = new other.Hono();
     app.post(
@@ -39,13 +39,13 @@ onEveryEngine("an app with another copy of Hono than ours", (fixture) => {
     expect((await app.request("/orders", { method: "POST" })).status).toBe(400);
   });
 
-  it("runs routes under a lock", async () => {
+  it("exposes the lockRoute lease as c.var.lease", async () => {
     const app = new other.Hono();
     app.post("/alone", lockRoute("alone", { store: restStore(redis()) }), (c) => c.json(c.var.lease.name));
     expect(await (await app.request("/alone", { method: "POST" })).json()).toBe("alone");
   });
 
-  it("works if c.header is a getter, as in Hono 5", async () => {
+  it("sends a redirect through idempotency() if c.header is a getter, as in Hono 5", async () => {
     const app = new other.Hono().use((c, next) => {
       const { header } = c;
       Object.defineProperty(c, "header", { get: () => header });
@@ -56,7 +56,7 @@ onEveryEngine("an app with another copy of Hono than ours", (fixture) => {
     expect([status, headers.get("location")]).toEqual([303, "/orders/1"]);
   });
 
-  it("can mount the lock service, whose events name the route", async () => {
+  it("can mount the lock service, whose request events include the full route pattern", async () => {
     const routes: string[] = [];
     const onEvent = (event: { type: string }) =>
       event.type === "request" && routes.push((event as RequestEvent).route);

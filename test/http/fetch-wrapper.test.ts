@@ -33,7 +33,7 @@ class Redirect {
 }
 const nextError = (digest: string) => Object.assign(new Error("next"), { digest });
 
-onEveryEngine("idempotent", (fixture) => {
+onEveryEngine("idempotent() for fetch handlers", (fixture) => {
   const variables = () => ({ UPSTASH_REDIS_REST_URL: fixture.gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN });
 
   function wrap(
@@ -46,7 +46,7 @@ onEveryEngine("idempotent", (fixture) => {
     return { runs, network, handle: idempotent(runs, { store, ...options }) };
   }
 
-  it("passes on the very arguments, `this` and response, and uses a Worker's env and ctx", async () => {
+  it("passes the arguments, `this`, and response through unchanged, and uses a Worker's env and ctx", async () => {
     const response = new Response("paid", { headers: { "set-cookie": "a=1" } });
     const fetch = vi.fn(
       async (request: Request, _env: object, _context: { waitUntil(work: unknown): void }) => {
@@ -66,7 +66,7 @@ onEveryEngine("idempotent", (fixture) => {
     expect(args[2].waitUntil).toHaveBeenCalled();
   });
 
-  it("keeps the types of the handler, and gives them to the options", async () => {
+  it("preserves the handler's parameter types, and infers them for option callbacks", async () => {
     type Event = { request: Request; locals: { user: string }; platform: { env: object } };
     const handler: (event: Event) => Promise<Response> = idempotent(
       ({ locals }) => new Response(locals.user),
@@ -86,7 +86,7 @@ onEveryEngine("idempotent", (fixture) => {
     expect((await withoutParameters(request())).status).toBe(200);
   });
 
-  it("obeys HOLDFAST_NAMESPACE in env", async () => {
+  it("keeps keys separate for each HOLDFAST_NAMESPACE in env", async () => {
     const runs = vi.fn((_: Request) => new Response());
     const request = requests();
     for (const HOLDFAST_NAMESPACE of ["staging", "production", "staging"])
@@ -101,20 +101,20 @@ onEveryEngine("idempotent", (fixture) => {
     ["SvelteKit's redirect()", () => new Redirect(), "303 /paid"],
     ["SvelteKit's error(402)", () => new HttpError(402), '402 {"message":"no"}'],
     ["SvelteKit's error(429)", () => new HttpError(429), "runs again"],
-    ["a response, as in Remix", () => new Response("declined", { status: 402 }), "402 declined"],
+    ["a Response, as in Remix", () => new Response("declined", { status: 402 }), "402 declined"],
     [
       "React Router's data()",
       () => ({ type: "DataWithResponseInit", data: 1, init: { status: 402 } }),
       "402 1",
     ],
     [
-      "an error with the status of another request",
+      "an error with an upstream request's status",
       () => Object.assign(new Error(), { status: 429 }),
       "cut off",
     ],
     ["an object with a status", () => ({ status: 429, body: "" }), "cut off"],
-    ["nothing", () => undefined, "cut off"],
-  ])("passes on what the handler throws: %s", async (_, create, expected) => {
+    ["undefined", () => undefined, "cut off"],
+  ])("rethrows the same value, and handles a retry according to its type, if the handler throws %s", async (_, create, expected) => {
     const thrown = create();
     const { handle } = wrap(() => Promise.reject(thrown));
     const request = requests();
@@ -124,7 +124,7 @@ onEveryEngine("idempotent", (fixture) => {
     expect(seen?.replace(/^409 .*may or may not.*/, "cut off") ?? "runs again").toBe(expected);
   });
 
-  it("answers 504 after timeoutMs, and a retry gets the late response", async () => {
+  it("returns 504 after timeoutMs, and replays the handler's late response on retry", async () => {
     const { opened, open } = gate();
     const { handle, runs } = wrap(() => opened.then(() => new Response("paid")), {
       timeoutMs: 50,
@@ -136,7 +136,7 @@ onEveryEngine("idempotent", (fixture) => {
     expect([await (await handle(request())).text(), runs.mock.calls.length]).toEqual(["paid", 1]);
   });
 
-  it("does not hold back a body that is written slowly, and replays it when it is whole", async () => {
+  it("returns a slowly written response before its body ends, and replays it once it's complete", async () => {
     const { readable, writable } = new TransformStream<string, string>();
     const writer = writable.getWriter();
     const { handle } = wrap(() => new Response(readable.pipeThrough(new TextEncoderStream())));
@@ -151,9 +151,9 @@ onEveryEngine("idempotent", (fixture) => {
   });
 
   it.each([
-    ["is not repeated", {}, 409],
-    ["is repeated if the user says that it is safe", { remember: ({ ok }: Response) => ok }, 201],
-  ])("what was cut off %s", async (_, options, status) => {
+    ["returns 409 by default", {}, 409],
+    ["reruns the handler if remember only keeps successes", { remember: ({ ok }: Response) => ok }, 201],
+  ])("on retry after the first request lost its lease, %s", async (_, options, status) => {
     const begun = gate();
     const crashed = wrap(() => new Promise(begun.open), { ttlMs: 800, ...options });
     const request = requests();
@@ -165,14 +165,14 @@ onEveryEngine("idempotent", (fixture) => {
     expect((await other.handle(request())).status).toBe(status);
   });
 
-  it("replays what the Hono middleware has stored", async () => {
+  it("replays a response stored by the Hono middleware", async () => {
     const store = restStore({ url: fixture.gateway.url, token: TOKEN });
     const request = requests();
     await new Hono().post("/orders", idempotency({ store }), (c) => c.text("by Hono")).request(request());
     expect(await (await wrap(() => new Response("again")).handle(request())).text()).toBe("by Hono");
   });
 
-  it("takes a webhook's id from its body, and a forged request neither uses up nor reads the key", async () => {
+  it("deduplicates webhooks by the ID in the body, and rejects bad signatures without using the store", async () => {
     const sign = (body: string) => createHmac("sha256", "secret").update(body).digest("hex");
     const statuses = [500, 200];
     const { handle, runs, network } = wrap(
@@ -203,14 +203,14 @@ onEveryEngine("idempotent", (fixture) => {
     expect(runs).toHaveBeenCalledTimes(2);
   });
 
-  it("asks its scope inside another wrapper too, since that may refuse the caller", async () => {
+  it("returns 401 if the inner of two nested wrappers can't identify the caller", async () => {
     const forAdmins = wrap(() => new Response(), { scope: () => undefined });
     const { handle } = wrap(forAdmins.handle);
     expect(await told(await handle(requests()()))).toBe("401 caller-unknown");
     expect(forAdmins.runs).not.toHaveBeenCalled();
   });
 
-  it("says what is wrong before it asks the store", async () => {
+  it("reports invalid requests and options before contacting the store", async () => {
     const { handle, network } = wrap(() => new Response());
     const read = requests()();
     await read.text();

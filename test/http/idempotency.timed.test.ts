@@ -11,8 +11,8 @@ import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { type AppOptions, appOver, busyApp, type Sent, told } from "./app.ts";
 
-onEveryEngine("a request with an Idempotency-Key", (fixture) => {
-  it("runs once; repetitions get its status, body and headers, but no cookie", async () => {
+onEveryEngine("Hono's idempotency() middleware", (fixture) => {
+  it("runs the handler once, and replays its status, body, and headers except Set-Cookie", async () => {
     const app = appOver(fixture);
     const first = await app.send();
     expect(first.headers.get("set-cookie")).toBe("session=secret");
@@ -36,7 +36,7 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
     expect(app.runs.count).toBe(1);
   });
 
-  it("gets 409 with Retry-After while the first one runs, and 422 with another body", async () => {
+  it("returns 409 with Retry-After while the first request runs, or 422 if the body differs", async () => {
     const app = await busyApp(fixture);
     expect(await told(await app.send())).toBe("409 in-progress, retry after 5 s");
     expect(await told(await app.send({ body: "[]" }))).toBe("422 key-reused");
@@ -45,7 +45,7 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
     expect(app.runs.count).toBe(1);
   });
 
-  it("gets 422 if the key was used with another body, path, query, method or type", async () => {
+  it("returns 422 if the key is reused with a different body, path, query, method, or content type", async () => {
     const app = appOver(fixture);
     await app.send({ body: '{"amount":1}' });
     const same = { body: '{"amount":1}' };
@@ -62,7 +62,7 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
     expect(app.runs.count).toBe(1);
   });
 
-  it("has separate keys per caller, and needs an identified caller", async () => {
+  it("scopes keys per caller, and returns 401 if the caller can't be identified", async () => {
     const app = appOver(fixture, { work: (c) => c.text(c.req.header("authorization") ?? "") });
     expect(await (await app.send({ user: "ann" })).text()).toBe("Bearer ann");
     expect(await (await app.send({ user: "bob" })).text()).toBe("Bearer bob");
@@ -81,7 +81,7 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
   });
 
   it.each([undefined, null, "", false, Number.NaN, "user:undefined", "null/7", "[object Object]"])(
-    "lets no callers share their keys because scope returns %s",
+    "returns 401 caller-unknown if scope returns %s",
     async (user) => {
       const app = appOver(fixture, { options: { scope: () => user as string } });
       expect([await told(await app.send()), app.runs.count]).toEqual(["401 caller-unknown", 0]);
@@ -89,7 +89,7 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
   );
 
   it.each(["john.null@example.com", "user:ann_null@example.com", "null.ann@example.com", "ann@null.com"])(
-    "takes %s for a scope and for a key",
+    "accepts the email address %s as a scope and as a key",
     async (text) => {
       const key = `${fixture.name()}:${text}`;
       const app = appOver(fixture, { options: { scope: () => text, key: () => key } });
@@ -107,13 +107,13 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
     "ann@null",
     "john.null@example.com:null",
     "ann@example.com-null",
-  ])("refuses %s as a scope and as a key", async (text) => {
+  ])("rejects %s as a scope and as a key because it looks built from a missing value", async (text) => {
     const send = (options: NonNullable<AppOptions["options"]>) => appOver(fixture, { options }).send();
     expect(await told(await send({ scope: () => text }))).toBe("401 caller-unknown");
     expect(await told(await send({ key: () => text }))).toBe("400 key-missing");
   });
 
-  it("has a scopedKey that is the same for each try, and differs between callers and keys", async () => {
+  it("provides a scopedKey that is stable across retries and differs by caller and key", async () => {
     const app = appOver(fixture, { work: (c, run) => c.text(run?.scopedKey ?? "", 503) });
     const scopedKey = async (sent: Sent) => (await app.send(sent)).text();
     const first = await scopedKey({});
@@ -124,7 +124,7 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
     ).toBe(3);
   });
 
-  it("gets refusals that do not name the header if the route has a key of its own", async () => {
+  it("doesn't mention Idempotency-Key in error responses if the route uses the key option", async () => {
     const key = (c: Context) => c.req.query("id");
     const path = `/?id=${crypto.randomUUID()}`;
     const app = await busyApp(fixture, { options: { key, maxRequestBytes: 9 } }, { path });
@@ -139,7 +139,7 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
     await app.first;
   });
 
-  it("needs a valid key, unless the key is optional", async () => {
+  it("returns 400 for a malformed key, and for a missing key on POST or PATCH unless required is false", async () => {
     const app = appOver(fixture);
     expect(await told(await app.send({ key: null }))).toBe("400 key-missing");
     expect(await told(await app.send({ key: null, method: "PATCH" }))).toBe("400 key-missing");
@@ -158,13 +158,13 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
     expect((await optional.send({ key: null })).headers.get("x-run")).toBe("2");
   });
 
-  it("is passed on without a request to the store if it only reads", async () => {
+  it("passes GET, HEAD, and OPTIONS requests through without contacting the store", async () => {
     const app = appOver(fixture);
     for (const method of ["GET", "HEAD", "OPTIONS"]) await app.send({ method });
     expect([app.runs.count, app.network.requests.length]).toEqual([3, 0]);
   });
 
-  it("frees its key after a response that says that nothing was done: 401, 403, 429, 503, Retry-After", async () => {
+  it("reruns the handler on retry after a 401, 403, 429, 503, or an error with Retry-After", async () => {
     const answers = [
       new Response("who are you?", { status: 401 }),
       new Response("ask for the right first", { status: 403 }),
@@ -190,13 +190,13 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
 
   it.each([
     ["by default", {}],
-    ["whatever remember says", { remember: () => false }],
-  ])("stores a 202 with Retry-After, %s", async (_, options) => {
+    ["even if remember returns false", { remember: () => false }],
+  ])("replays a 202 with Retry-After %s", async (_, options) => {
     const app = appOver(fixture, { options, work: (c) => c.json({}, 202, { "retry-after": "5" }) });
     expect([(await app.send()).status, (await app.send()).status, app.runs.count]).toEqual([202, 202, 1]);
   });
 
-  it("stores refusals and failures, whose effects are unknown, unless the app decides otherwise", async () => {
+  it("replays 404 and 500 responses unless the remember option returns false", async () => {
     const failures: [number, () => Response][] = [
       [404, () => Response.json({ error: "no such account" }, { status: 404 })],
       [500, () => new Response("broken", { status: 500 })],
@@ -215,7 +215,7 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
     }
   });
 
-  it("gets binary, text and empty bodies back unchanged", async () => {
+  it("replays binary, text, and empty bodies unchanged", async () => {
     const binary = randomBytes(40_000);
     const bodies: [string, string | Buffer<ArrayBuffer> | null, number][] = [
       ["image/png", binary, 200],
@@ -238,7 +238,7 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
     }
   });
 
-  it("is not called completed while its stream goes on", async () => {
+  it("tells a retry that the stream may not have finished while an event stream is still open", async () => {
     const { opened, open } = gate();
     const app = appOver(fixture, { work: (c) => streamSSE(c, () => opened) });
     const first = await app.send();
@@ -250,7 +250,7 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
     await first.text();
   });
 
-  it("gets a long response or a stream once; repetitions learn that it was not stored", async () => {
+  it("delivers a large response or event stream once, and returns 409 answer-not-kept to a retry", async () => {
     const long = randomBytes(70_000);
     const { opened, open } = gate();
     const works = [
@@ -290,14 +290,14 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
     expect(app.runs.count).toBe(1);
   });
 
-  it("gets 413 if its body is too long to be compared, streamed or not", async () => {
+  it("returns 413 if the request body exceeds maxRequestBytes", async () => {
     const app = appOver(fixture, { options: { maxRequestBytes: 100 } });
     expect((await app.send({ body: "x".repeat(100) })).status).toBe(201);
     expect(await told(await app.send({ body: "x".repeat(101) }))).toBe("413 body-too-large");
     expect(app.runs.count).toBe(1);
   });
 
-  it("gets refusals with a link to the header's documentation, as the draft requires", async () => {
+  it("links to documentation in error responses, as the IETF Idempotency-Key draft requires", async () => {
     const refusal = async (options: NonNullable<AppOptions["options"]>, request: Sent) => {
       const answer = await appOver(fixture, { options }).send(request);
       const { type } = (await answer.json()) as { type: string };
@@ -319,7 +319,7 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
       );
   });
 
-  it("has its options checked when the app starts", () => {
+  it("throws at creation if an option is invalid", () => {
     const bad = (options: object) => () => idempotency(options as never);
     expect(bad({ store: undefined })).toThrow("store must be");
     expect(bad({ timeoutMs: 0 })).toThrow("timeoutMs");
@@ -332,21 +332,21 @@ onEveryEngine("a request with an Idempotency-Key", (fixture) => {
   });
 
   it.each([{ keepForMs: 60 }, { ttlMs: 5 }, { waitMs: -1 }, { lockAtMostForMs: 60 }])(
-    "refuses the time %o when the app starts",
+    "throws at creation for the out-of-range duration %o",
     (time) => {
       expect(() => idempotency({ once: vi.fn(), ...time })).toThrow(`${Object.keys(time)[0]} must be`);
     },
   );
 
   it.each([{ keepForMs: 0 }, { lockAtMostForMs: 1000 }, { ttlMs: 600_000 }])(
-    "accepts the time %o",
+    "accepts the duration %o",
     (time) => {
       expect(() => idempotency({ once: vi.fn(), ...time })).not.toThrow();
     },
   );
 });
 
-it("says how to pass a `once` that was given in place of a function that returns it", async () => {
+it("idempotent() rejects with a usage hint if the once option is a client instead of a function returning one", async () => {
   const once = createOnce({ store: memoryStore() });
   const handler = idempotent((_request: Request) => new Response("paid"), { once } as object);
   const headers = { authorization: "ada", "idempotency-key": randomBytes(16).toString("hex") };

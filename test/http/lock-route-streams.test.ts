@@ -8,7 +8,7 @@ const MB = 1_048_576;
 const EVENTS = { "content-type": "text/event-stream" };
 const advance = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
-onEveryEngine("a stream behind lockRoute", (f) => {
+onEveryEngine("lockRoute with a streamed response", (f) => {
   /** Delays the release, so an assertion would see the lock held unless the release is awaited. */
   const slowFetch: typeof fetch = (...request) => advance(200).then(() => fetch(...request));
 
@@ -40,7 +40,7 @@ onEveryEngine("a stream behind lockRoute", (f) => {
   it.each([
     ["a file", {}, 200_000],
     ["an event stream", EVENTS, 10],
-  ])("releases the lock before the last byte of %s with a Content-Length", async (_, type, bytes) => {
+  ])("releases the lock before sending the last byte of %s that has a Content-Length", async (_, type, bytes) => {
     const { response, source, isHeld } = await start({ ...type, "content-length": String(bytes + 1) }, bytes);
     const reader = response.body?.getReader();
     await reader?.read();
@@ -53,7 +53,7 @@ onEveryEngine("a stream behind lockRoute", (f) => {
   it.each([
     ["a file", {}],
     ["an event stream", EVENTS],
-  ])("continues %s after the lease is lost", async (_, headers) => {
+  ])("keeps streaming %s after the lease is lost", async (_, headers) => {
     const { response, source, cancel, loseLease } = await start(headers, 100_000);
     const received = response.arrayBuffer();
     await loseLease();
@@ -73,14 +73,14 @@ onEveryEngine("a stream behind lockRoute", (f) => {
     },
   );
 
-  it("has released the lock when the client's cancel() of a finished stream resolves", async () => {
+  it("releases the lock before the client's cancel() resolves if the source has already ended", async () => {
     const { response, source, isHeld } = await start(EVENTS, 2 * MB);
     source.close();
     await response.body?.cancel();
     expect(await isHeld()).toBe(false);
   });
 
-  it("releases the lock if nobody reads the body, which a late reader still gets", async () => {
+  it("releases the lock if nobody reads the body, and keeps the body readable for later", async () => {
     const { response, source, isHeld } = await start({}, 2 * MB);
     source.close();
     await advance(15_000);
@@ -88,7 +88,7 @@ onEveryEngine("a stream behind lockRoute", (f) => {
     expect((await response.arrayBuffer()).byteLength).toBe(2 * MB);
   });
 
-  it("discards an unread body that's too large to buffer once the request has aborted", async () => {
+  it("releases the lock after the request aborts if the unread body is too large to buffer", async () => {
     const [{ source, client, isHeld }, chunk] = [await start({}, MB), new Uint8Array(MB)];
     for (let i = 0; i < 100; i++) source.enqueue(chunk);
     source.close();

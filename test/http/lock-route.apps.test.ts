@@ -7,7 +7,7 @@ import { gate } from "../support/event-order.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
 import { serveApp, told } from "./app.ts";
 
-onRealEngine("a route under a lock", (fixture) => {
+onRealEngine("lockRoute", (fixture) => {
   const store = () => restStore({ url: fixture.gateway.url, token: TOKEN });
   const locks = () => createLocks({ store: store() });
   type Handler = (c: Context, lease: Lease) => Response | Promise<Response>;
@@ -24,7 +24,7 @@ onRealEngine("a route under a lock", (fixture) => {
     return { app, post };
   }
 
-  it("runs one request at a time per name, and after the response the lock is free", async () => {
+  it("runs one request at a time per lock name, and releases the lock after each response", async () => {
     const id = fixture.name();
     const observer = locks();
     let entered = 0;
@@ -57,7 +57,7 @@ onRealEngine("a route under a lock", (fixture) => {
     }
   });
 
-  it("returns 409 with Retry-After while it is locked, and 503 without a store", async () => {
+  it("returns 409 if the lock is held and 503 if the store is unreachable, both with Retry-After", async () => {
     const { post } = appWith((c) => c.text("in"));
     const id = fixture.name();
     await using _mine = await locks().acquire(`invoice:${id}`, { ttlMs: 1500 });
@@ -88,7 +88,7 @@ onRealEngine("a route under a lock", (fixture) => {
   });
 
   it.each(["a caller that leaves", "a HEAD request", "a middleware that replaces the response"])(
-    "holds the lock until the work of a stream has ended, after %s",
+    "holds the lock until the stream's producer finishes, despite %s",
     async (cause) => {
       const name = fixture.name();
       const [wrote, finish] = [gate(), gate()];
@@ -114,7 +114,7 @@ onRealEngine("a route under a lock", (fixture) => {
     },
   );
 
-  it("cancels an endless body that nobody reads after maxHoldMs, and lets timers run meanwhile", async () => {
+  it("cancels an endless unread body and releases the lock after maxHoldMs, without starving timers", async () => {
     const cancelled = gate();
     const endless = new ReadableStream({
       pull: (controller) => controller.enqueue(new Uint8Array(1024)),
@@ -129,7 +129,7 @@ onRealEngine("a route under a lock", (fixture) => {
       .toBe(false);
   });
 
-  it("holds the lock until a stream has ended that began after the time limit", async () => {
+  it("holds the lock until the end of a stream that started after timeoutMs", async () => {
     const [answered, wrote, finish] = [gate(), gate(), gate()];
     const { post } = appWith(
       async (c) => {
@@ -153,7 +153,7 @@ onRealEngine("a route under a lock", (fixture) => {
     await expect.poll(countHolders, { timeout: 5000 }).toBe(0);
   });
 
-  it("releases the lock after a HEAD request, whose body nobody reads", async () => {
+  it("releases the lock after a HEAD request, although the body is never read", async () => {
     const name = fixture.name();
     const app = new Hono();
     app.get("/", lockRoute(name, { store: store() }), (c) =>
@@ -163,7 +163,7 @@ onRealEngine("a route under a lock", (fixture) => {
     await expect.poll(async () => (await locks().inspect(name)).held, { timeout: 5000 }).toBe(false);
   });
 
-  it("releases the lock before the response ends, so that the caller finds it free", async () => {
+  it("releases the lock before the client sees the end of the response", async () => {
     const { opened, open } = gate();
     const order: string[] = [];
     const over = locks();
@@ -203,7 +203,7 @@ onRealEngine("a route under a lock", (fixture) => {
     expect(await locks().inspect(`invoice:${id}`)).toMatchObject({ held: false });
   });
 
-  it("releases the lock after a response that @hono/node-server cannot build", async () => {
+  it("releases the lock if @hono/node-server fails to build the response", async () => {
     const { app } = appWith((c) => c.body("", 204 as 200));
     app.onError((_, c) => c.text("invalid", 500));
     await using server = await serveApp(app);
@@ -214,7 +214,7 @@ onRealEngine("a route under a lock", (fixture) => {
       .toBe(false);
   });
 
-  it("returns 503 if the lock was lost while the handler ran, whatever its response", async () => {
+  it("returns 503 instead of the handler's response if the lock is lost while the handler runs", async () => {
     const id = fixture.name();
     const seen: unknown[] = [];
     const { post } = appWith(
@@ -232,7 +232,7 @@ onRealEngine("a route under a lock", (fixture) => {
     expect(seen).toEqual([expect.any(LockLostError)]);
   });
 
-  it("sends the response of a handler that finishes while its locks are being closed", async () => {
+  it("sends the handler's response if locks.close() is called while the handler runs", async () => {
     const closing = locks();
     let closed: Promise<void> | undefined;
     const { post } = appWith(
@@ -249,7 +249,7 @@ onRealEngine("a route under a lock", (fixture) => {
     expect((await locks().inspect(`invoice:${id}`)).held).toBe(false);
   });
 
-  it("stops waiting and leaves the queue when its caller disconnects", async () => {
+  it("returns 499 and leaves the lock's queue if the client disconnects while waiting", async () => {
     const { post } = appWith((c) => c.text("in"), { waitMs: 60_000 });
     const id = fixture.name();
     const mine = await locks().acquire(`invoice:${id}`);
@@ -264,7 +264,7 @@ onRealEngine("a route under a lock", (fixture) => {
     await mine.release();
   });
 
-  it("works with existing locks", async () => {
+  it("accepts an existing client as the locks option, and throws on invalid options", async () => {
     const { post } = appWith((c, lease) => c.text(lease.name), { locks: locks(), store: undefined } as never);
     expect(await (await post("shared")).text()).toBe("invoice:shared");
     expect(() => lockRoute("a", { locks: {} } as never)).toThrow('"locks" option must be');

@@ -6,8 +6,8 @@ import { expect, it } from "vitest";
 import { onEveryEngine } from "../support/fixture.ts";
 import { appOver } from "./app.ts";
 
-onEveryEngine("a replay", (fixture) => {
-  it("has the handler's headers, and new ones of the middleware in front", async () => {
+onEveryEngine("a response replayed by idempotency()", (fixture) => {
+  it("has the handler's stored headers, plus fresh headers from earlier middleware", async () => {
     const cached: MiddlewareHandler = (c, next) => {
       c.header("cache-control", "max-age=60");
       return next();
@@ -34,7 +34,7 @@ onEveryEngine("a replay", (fixture) => {
     ["gzip", gzipSync],
     ["deflate", deflateSync],
     ["br", brotliCompressSync],
-  ])("is in %s only if the repeated request accepts that", async (encoding, compress) => {
+  ])("stays compressed with %s only if the retry's Accept-Encoding allows it", async (encoding, compress) => {
     const compressed = new Uint8Array(compress("paid"));
     const app = appOver(fixture, {
       work: () => new Response(compressed, { headers: { "content-encoding": encoding } }),
@@ -49,7 +49,7 @@ onEveryEngine("a replay", (fixture) => {
       expect(await send(accepted), accepted).toEqual([null, new TextEncoder().encode("paid")]);
   });
 
-  it("is given for every spelling of the content type", async () => {
+  it("is returned if the retry has an equivalent Content-Type, but not if it has a different charset", async () => {
     const app = appOver(fixture);
     const send = async (type: string) => (await app.send({ headers: { "content-type": type } })).status;
     for (const type of [

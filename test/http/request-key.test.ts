@@ -4,10 +4,10 @@ import { createOnce } from "../../packages/sdk/once/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 
 it.each([
-  ["the headers", {}, "Bearer ann", "order-7"],
-  ["numbers from scope and key", { scope: () => 42, key: () => 7 }, 42, 7],
+  ["its headers", {}, "Bearer ann", "order-7"],
+  ["numeric scope and key options", { scope: () => 42, key: () => 7 }, 42, 7],
 ])(
-  "onceKeyOfRequest names the key of a request that is identified by %s",
+  "onceKeyOfRequest returns the key that once.forget() needs for a request identified by %s",
   async (_, options, caller, key) => {
     const store = memoryStore();
     let runs = 0;
@@ -20,7 +20,7 @@ it.each([
   },
 );
 
-it.each(["", undefined, null, Number.NaN, {}])("onceKeyOfRequest refuses %s", async (value) => {
+it.each(["", undefined, null, Number.NaN, {}])("onceKeyOfRequest rejects with invalid-argument if the caller or key is %s", async (value) => {
   const refusal = { code: "invalid-argument" };
   await expect(onceKeyOfRequest(value as never, "key")).rejects.toMatchObject(refusal);
   await expect(onceKeyOfRequest("ann", value as never)).rejects.toMatchObject(refusal);

@@ -48,22 +48,22 @@ function fail(): never {
   throw new Error("broken");
 }
 
-onEveryEngine("a late response", (fixture) => {
+onEveryEngine("Hono middleware when the handler responds after a timeout", (fixture) => {
   const store = () => restStore({ url: fixture.gateway.url, token: TOKEN });
 
-  describe.each(PLACES)("in %s", (place) => {
+  describe.each(PLACES)("with the route in %s", (place) => {
     it.each<[string, (c: Context) => Response | Promise<Response>]>([
       ["c.json()", (c) => c.json("paid", 201)],
-      ["c.body() without a type", (c) => c.body(new TextEncoder().encode("paid"), 201)],
-      ["c.html() of a promise", (c) => c.html(Promise.resolve("paid"))],
+      ["c.body() without a content type", (c) => c.body(new TextEncoder().encode("paid"), 201)],
+      ["c.html() with a promise", (c) => c.html(Promise.resolve("paid"))],
       ["c.header() and c.body()", withHeaders],
       [
         "new Response()",
         () => new Response("paid", { status: 201, headers: { "content-type": "text/csv" } }),
       ],
-      ["an error", fail],
-      ["an error that onError answers without a type", () => Promise.reject(new RangeError("too much"))],
-    ])("is stored as it would be without the timeout: %s", async (_, respond) => {
+      ["a thrown error", fail],
+      ["a thrown error that onError handles without a content type", () => Promise.reject(new RangeError("too much"))],
+    ])("replays the same response that the handler would send without the timeout: %s", async (_, respond) => {
       const timedOut = gate();
       async function handler(c: Context): Promise<Response> {
         c.status(202);
@@ -86,7 +86,7 @@ onEveryEngine("a late response", (fixture) => {
       expect(await describeResponse(retried)).toEqual(await describeResponse(plain));
     });
 
-    it.each(["in front", "between"])("is stored through a lockRoute, with a timeout %s", async (where) => {
+    it.each(["in front", "between"])("replays the late response when idempotency() wraps lockRoute (timeout position: %s)", async (where) => {
       const [begun, timedOut] = [gate(), gate()];
       const pay = vi.fn(async (c: Context) => {
         begun.open();
@@ -110,7 +110,7 @@ onEveryEngine("a late response", (fixture) => {
     it.each<[string, (c: Context, body: ReadableStream) => Response]>([
       ["new Response()", (_, body) => new Response(body)],
       ["c.body()", (c, body) => c.body(body)],
-    ])("keeps the lock until its stream ends: %s", async (_, respond) => {
+    ])("holds the lockRoute lock until a late stream created with %s ends", async (_, respond) => {
       const [timedOut, read, finish] = [gate(), gate(), gate()];
       async function pull(body: ReadableStreamDefaultController): Promise<void> {
         read.open();
@@ -137,7 +137,7 @@ onEveryEngine("a late response", (fixture) => {
   it.each<[string | null, (c: Context) => Response]>([
     [null, (c) => c.json("paid", 201)],
     ["/paid", (c) => c.redirect("/paid")],
-  ])("has its own Location if onError has redirected: %s", async (location, respond) => {
+  ])("replays the handler's Location header (%s) instead of the redirect from onError", async (location, respond) => {
     const timedOut = gate();
     const guard = idempotency({ store: store(), timeoutMs: 50, waitMs: 10_000 });
     const app = new Hono().onError((_, c) => c.redirect("/sorry"));
@@ -151,7 +151,7 @@ onEveryEngine("a late response", (fixture) => {
   it.each([
     ["streamText", streamText],
     ["stream", stream],
-  ])("is written to its end, though it cannot be stored: %s", async (_, respond) => {
+  ])("lets a late %s() finish writing, and returns answer-not-kept to a retry", async (_, respond) => {
     const timedOut = gate();
     const guard = idempotency({ store: store(), timeoutMs: 50, waitMs: 10_000 });
     let parts = 0;
@@ -173,7 +173,7 @@ onEveryEngine("a late response", (fixture) => {
   });
 
   it.each(["in front", "behind"])(
-    "keeps the lock until its stream ends, with idempotency %s",
+    "holds the lock until a late stream ends (position of idempotency() relative to lockRoute: %s)",
     async (where) => {
       const [timedOut, written, finish] = [gate(), gate(), gate()];
       const name = fixture.name();
@@ -198,14 +198,14 @@ onEveryEngine("a late response", (fixture) => {
     },
   );
 
-  describe("in a stream", () => {
+  describe("with a streamed response", () => {
     /** Whether a request to another route finds the lock held for a while. */
     async function isHeld(name: string): Promise<boolean> {
       const other = createApp("the app", [lockRoute(name, { store: store(), waitMs: 200 }), fail]);
       return (await other.request("/pay", { method: "POST" })).status === 409;
     }
 
-    it("keeps the lock when idempotency's own limit cancels it", async () => {
+    it("keeps holding the lockRoute lock when idempotency()'s lockAtMostForMs cancels the stream", async () => {
       const [timedOut, aborted] = [gate(), gate()];
       const name = fixture.name();
       async function handler(c: Context): Promise<Response> {
@@ -222,7 +222,7 @@ onEveryEngine("a late response", (fixture) => {
     });
 
     it.each(["idempotency", "lockRoute", "a timeout in front", "a timeout in front of lockRoute alone"])(
-      "is written to its end under the lock if it was being collected at the 504 of %s",
+      "holds the lock until the stream ends if a 504 is sent while it's being buffered (504 from %s)",
       async (by) => {
         const [begun, timedOut, written, finish] = [gate(), gate(), gate(), gate()];
         const name = fixture.name();
@@ -262,7 +262,7 @@ onEveryEngine("a late response", (fixture) => {
     (_, next) =>
       Promise.race([next(), begun.then(() => new Response(null, { status: 408 }))]);
 
-  it.each(["in front", "behind"])("inside every(), does not free the key with a 408 %s", async (where) => {
+  it.each(["in front", "behind"])("doesn't rerun a handler inside every() after a timeout's 408 (timeout position: %s)", async (where) => {
     const [begun, timedOut] = [gate(), gate()];
     const pay = vi.fn(async (c: Context) => {
       begun.open();
@@ -281,7 +281,7 @@ onEveryEngine("a late response", (fixture) => {
     expect(pay).toHaveBeenCalledOnce();
   });
 
-  it("inside every(), where it cannot be seen, keeps the lock", async () => {
+  it("keeps holding the lock if lockRoute is inside every() and can't observe the late response", async () => {
     const [timedOut, responded] = [gate(), gate()];
     const name = fixture.name();
     const handler: MiddlewareHandler = async () => {

@@ -29,11 +29,11 @@ function timeoutAt(time: Promise<void>, answer: (c: Context) => Response): Middl
   return (c, next) => (c.req.header("x-retry") ? next() : Promise.race([next(), time.then(() => answer(c))]));
 }
 
-onEveryEngine("the status of a timeout", (fixture) => {
+onEveryEngine("Hono's idempotency() when a timeout sets c.status()", (fixture) => {
   const createGuard = (limit: { timeoutMs?: number } = {}) =>
     idempotency({ store: restStore({ url: fixture.gateway.url, token: TOKEN }), waitMs: 10_000, ...limit });
 
-  describe.each(["the app", "a mounted app"])("in %s", (place) => {
+  describe.each(["the app", "a mounted app"])("with the route in %s", (place) => {
     function createCaller(steps: unknown[], onError = withStatus) {
       const routes = new Hono().onError(onError).post("/pay", ...(steps as [Handler]));
       const app = place === "the app" ? routes : new Hono().route("/", routes);
@@ -61,7 +61,7 @@ onEveryEngine("the status of a timeout", (fixture) => {
       ["thrown", "behind", throwTimeout],
       ["returned", "in front", returnTimeout],
       ["returned", "behind", returnTimeout],
-    ])("does not free the key: a 408 that is %s %s", async (_, where, answer) => {
+    ])("replays the handler's 200 after a 408 is %s by a timeout middleware (position: %s)", async (_, where, answer) => {
       const { pay, begun, finish } = createPayment();
       const steps = [timeoutAt(begun, answer), createGuard()];
       const { send, retry } = createCaller([...(where === "behind" ? steps.reverse() : steps), pay]);
@@ -71,7 +71,7 @@ onEveryEngine("the status of a timeout", (fixture) => {
       expect(pay).toHaveBeenCalledOnce();
     });
 
-    it.each([undefined, 402] as const)("is not stored after timeoutMs: c.status(%s)", async (status) => {
+    it.each([undefined, 402] as const)("replays the handler's status instead of the 504 from timeoutMs (status set earlier: %s)", async (status) => {
       const { pay, finish } = createPayment(undefined, status);
       const { send, retry } = createCaller([createGuard({ timeoutMs: 50 }), pay]);
       expect(await send()).toEqual([504, '"sorry"']);
@@ -79,7 +79,7 @@ onEveryEngine("the status of a timeout", (fixture) => {
       expect(await retry()).toEqual([status ?? 200, '"paid"']);
     });
 
-    it("does not free the key: the 408 of a second timeout, whose response Hono drops", async () => {
+    it("replays the handler's 200 if a second timeout returns a 408 after the 504 from timeoutMs", async () => {
       const { pay, finish } = createPayment();
       const [secondTimeout, dropped] = [gate(), gate()];
       const observe: MiddlewareHandler = (_c, next) => next().then(dropped.open);
@@ -94,7 +94,7 @@ onEveryEngine("the status of a timeout", (fixture) => {
     });
 
     it.each(["in front", "timeoutMs"])(
-      "is not stored if a slow middleware follows the handler: %s",
+      "replays the handler's 201 if the timeout fires in slow middleware after the handler (timeout: %s)",
       async (by) => {
         const [handled, logged] = [gate(), gate()];
         const audit: MiddlewareHandler = (_c, next) =>
@@ -113,7 +113,7 @@ onEveryEngine("the status of a timeout", (fixture) => {
     );
 
     it.each(["in front", "behind"])(
-      "is not stored if the request still waited for lockRoute: %s",
+      "replays the handler's 200 if the timeout fired while waiting for lockRoute (timeout position: %s)",
       async (where) => {
         const store = restStore({ url: fixture.gateway.url, token: TOKEN });
         const name = fixture.name();
@@ -138,7 +138,7 @@ onEveryEngine("the status of a timeout", (fixture) => {
       },
     );
 
-    it("is not suspected where the handler assigns c.error itself", async () => {
+    it("doesn't mistake a handler that sets c.error for a timeout, and keeps its 402", async () => {
       const lock = lockRoute(fixture.name(), {
         store: restStore({ url: fixture.gateway.url, token: TOKEN }),
       });
@@ -156,7 +156,7 @@ onEveryEngine("the status of a timeout", (fixture) => {
       ]);
     });
 
-    it("is still the late handler's to give", async () => {
+    it("reruns the handler on retry if the handler itself returns 408 after the timeout", async () => {
       const { pay, begun, finish } = createPayment(returnTimeout);
       const { send, retry } = createCaller([timeoutAt(begun, throwTimeout), createGuard(), pay]);
       await send();
@@ -165,7 +165,7 @@ onEveryEngine("the status of a timeout", (fixture) => {
       expect(pay).toHaveBeenCalledTimes(2);
     });
 
-    it("stays with a middleware that rewrites the timeout's body", async () => {
+    it("keeps the 408 on the timeout's response, but not on the retry, if middleware rewrites the body", async () => {
       const { pay, begun, finish } = createPayment();
       const wrap: MiddlewareHandler = async (c, next) => {
         await next();
@@ -180,7 +180,7 @@ onEveryEngine("the status of a timeout", (fixture) => {
     it.each<[string, (c: Context) => void, (c: Context) => Response]>([
       ["status", (c) => c.status(408), (c) => c.json("paid")],
       ["Retry-After", (c) => c.header("retry-after", "1"), (c) => c.json("half paid", 500)],
-    ])("does not free the key while onError is at work: its %s", async (_, prepare, respond) => {
+    ])("doesn't rerun a handler that finishes while onError is setting the timeout's %s", async (_, prepare, respond) => {
       const { pay, begun, finish } = createPayment(respond);
       const passed = gate();
       const observe: MiddlewareHandler = (_c, next) => next().then(passed.open);
@@ -196,7 +196,7 @@ onEveryEngine("the status of a timeout", (fixture) => {
       expect(pay).toHaveBeenCalledOnce();
     });
 
-    it("is not suspected where a step clears c.res before it sets it", async () => {
+    it("returns a middleware's 403 if the middleware clears c.res before setting it", async () => {
       const refuse: MiddlewareHandler = async (c) => {
         c.res = undefined;
         c.res = new Response("no", { status: 403 });

@@ -20,7 +20,7 @@ function webhook(key: IdempotentOptions<[Request]>["key"] & {}, result: unknown 
 }
 
 it.each(["stripe:undefined", "order_null", "null", "event:[object Object]"])(
-  "refuses the key %s, which all events without that field would share",
+  "an idempotent webhook returns 400 for the key %s, which looks built from a missing field",
   async (key) => {
     const { fulfil, deliver } = webhook(() => key);
     expect(await told(await deliver())).toBe("400 key-missing");
@@ -28,11 +28,11 @@ it.each(["stripe:undefined", "order_null", "null", "event:[object Object]"])(
   },
 );
 
-it("takes a key in which such a word is part of another", async () => {
+it('an idempotent webhook accepts a key that contains "null" only inside a longer word', async () => {
   expect((await webhook(() => "order.annulled:7").deliver()).status).toBe(200);
 });
 
-it("checks the signature of an OPTIONS request whose body no header announces, as in HTTP/2", async () => {
+it("an idempotent webhook requires a key for an OPTIONS request with a body but no Content-Length", async () => {
   const { fulfil, deliver } = webhook(() => undefined);
   expect(await told(await deliver({ method: "OPTIONS" }))).toBe("400 key-missing");
   expect(fulfil).not.toHaveBeenCalled();
@@ -44,7 +44,7 @@ it.each([
   ["an object", { received: true }, '200 {"received":true}'],
   ["null", null, "200 null"],
   ["data()", { type: "DataWithResponseInit", data: 1, init: { status: 202 } }, "202 1"],
-])("does not repeat an action of React Router that has returned %s", async (_, result, replayed) => {
+])("idempotent() replays the result of a React Router action that returns %s", async (_, result, replayed) => {
   const { fulfil, deliver } = webhook(() => "event-1", result);
   expect(await deliver()).toBe(result);
   const again = await deliver();

@@ -9,7 +9,7 @@ import { deployedCompatibility } from "../support/worker.ts";
 import { type RunningWorker, startWorkerd } from "../support/workerd.ts";
 import { byAnn } from "./app.ts";
 
-describe("the middleware in workerd", () => {
+describe("the Hono middleware in workerd", () => {
   const stack = new AsyncDisposableStack();
   let code: string;
   let gateway: Gateway;
@@ -50,12 +50,12 @@ describe("the middleware in workerd", () => {
     });
   const effectsOf = (key: string) => asked.filter((path) => path === `/${key}`).length;
 
-  it("does not bundle the lock service", () => {
+  it("bundles without zod, @hono, or @upstash packages", () => {
     expect(code).toContain("Idempotency-Key");
     expect(code).not.toMatch(/node_modules\/(zod|@hono|@upstash)/);
   });
 
-  it("has one effect for 20 concurrent requests to two copies, and stores the response", async () => {
+  it("runs the handler once for 20 concurrent requests to two Workers, and replays the response", async () => {
     const answers = await Promise.all(Array.from({ length: 20 }, (_, i) => pay(i % 2 ? one : two, "twenty")));
     expect(answers.map(({ status }) => status)).toEqual(Array.from({ length: 20 }, () => 201));
     const bodies = await Promise.all(answers.map((answer) => answer.text()));
@@ -65,7 +65,7 @@ describe("the middleware in workerd", () => {
     expect((await pay(one, "twenty")).headers.get("idempotent-replayed")).toBe("true");
   });
 
-  it("holds a route's lock until its stream has ended, longer than its TTL", async () => {
+  it("renews a lockRoute lock beyond its TTL until the response stream ends", async () => {
     answering = false;
     const locks = createLocks({ store: restStore({ url: gateway.url, token: TOKEN }) });
     const slowly = ({ url }: RunningWorker) => fetch(`${url}/slowly`, { method: "POST" });

@@ -26,7 +26,7 @@ function build(script: string, module = "local Sample = {}\nreturn Sample"): str
 
 const run = (source: string, ...args: string[]) => server.call("EVAL", source, "0", ...args);
 
-describe("the build of a script", () => {
+describe("the Lua script build", () => {
   it.each([
     "local x = 1 do local x = x + 1 local y = x end local z = 5 return { x, z }",
     "local x = 1 local function read() return x end local x = 2 return { read(), x }",
@@ -38,7 +38,7 @@ describe("the build of a script", () => {
     "local len = 'abc' return { len:len(), 1 .. 2, 3 - -1, 'a' .. 0.5, ' -- x  y ' }",
     "local function rest(_, ...) return 'x' .. ... end return rest(1, 2)",
     "local Sample = { inner = 3 } return Sample.inner",
-  ])("keeps the meaning of: %s", (lua) => {
+  ])("preserves the behavior of: %s", (lua) => {
     const expected = run(lua);
     expect(expected).not.toBeInstanceOf(Error);
     expect(run(build(lua))).toEqual(expected);
@@ -52,11 +52,11 @@ describe("the build of a script", () => {
     function Sample.never() return 'never' end
     return Sample`;
 
-  it("keeps the state and the constants of a module", () => {
+  it("preserves a module's state and constants", () => {
     expect(run(build("return { Sample.next(), Sample.next(), Sample.STEP }", COUNTER))).toEqual([12, 14, 2]);
   });
 
-  it("defines only what is used, and only once it is needed", () => {
+  it("omits unused functions, and delays each definition until it's needed", () => {
     const source = build("if Sample.next() > 0 then return 'early' end\nreturn Sample.late()", COUNTER);
     expect(source).not.toContain("'never'");
     expect(source.indexOf("'late'")).toBeGreaterThan(source.indexOf("'early'"));
@@ -77,7 +77,7 @@ describe("the build of a script", () => {
     end
     return Sample`;
 
-  it("writes a function that is named once in that place, where it sees none of the caller's locals", () => {
+  it("inlines a function that is referenced once, without capturing the caller's locals", () => {
     const source = build("return Sample.run(7)", ONCE_NAMED);
     expect(run(source)).toEqual(["7+7", "7", "hello", "BYE", 0]);
     expect(source.indexOf("'rare'")).toBeGreaterThan(source.indexOf("==0 then return("));
@@ -88,7 +88,7 @@ describe("the build of a script", () => {
     ["return Sample[ARGV[1]]", undefined, /sample\.lua:2: .* can only be used as `Module\.name`/],
     ["return 1", "local Sample = {}\nredis.call('PING')\nreturn Sample", /listing\.lua: line 2: .* function/],
     ["return 1 +", undefined, /sample\.lua: \[2:\d+\]/],
-  ])("refuses what it cannot link, and says where: %s", (script, module, message) => {
+  ])("throws an error with the file and line if a script or module is invalid: %s", (script, module, message) => {
     expect(() => build(script, module)).toThrow(message);
   });
 
@@ -96,7 +96,7 @@ describe("the build of a script", () => {
   it.each([
     ["without key locking", ""],
     ["with key locking", KEY_LOCKING.replace(/ flags=.*/, "")],
-  ])("lets an error of a server %s be traced to the line of the source", (kind, firstLine) => {
+  ])("maps a server error's line number back to the Lua source (%s)", (kind, firstLine) => {
     server.call("SET", "lock", "mutex 1 1 1 1 9999999999999 owner attempt 5 - - - 0 0 0 0 0 -");
     const keys = ["lock", "lock:queue", "lock:holders", "lock:expiries", "lock:gone"];
     const source = firstLine + extendScript.source;
@@ -108,7 +108,7 @@ describe("the build of a script", () => {
   });
 });
 
-describe("the build of a form", () => {
+describe("build-time specialization of Form.encode and Form.decode", () => {
   // `unnamed` hides the form from the build, so the loops in delimited.lua run.
   const formModule = (separator: string) => `local Form = require('locks.delimited')
     local Sample = {}
@@ -126,7 +126,7 @@ describe("the build of a form", () => {
     end
     return Sample`;
 
-  it.each([" ", ","])("decodes and encodes like delimited.lua, with the separator %j", (separator) => {
+  it.each([" ", ","])("gives the same results as the generic code in delimited.lua with the separator %j", (separator) => {
     const built = build("return Sample.built(ARGV[1])", formModule(separator));
     const plain = build("return Sample.plain(ARGV[1])", formModule(separator));
     expect([built, plain].map((source) => source.includes("separator"))).toEqual([false, true]);

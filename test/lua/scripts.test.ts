@@ -13,12 +13,12 @@ import { onEveryEngine } from "../support/fixture.ts";
 
 const scripts: Script[] = [generated, ofRuns, ofOnce, ofCron, ofFirst].flatMap((file) => Object.values(file));
 
-describe("scripts", () => {
-  it.each([...generate()])("in %s are those of the Lua files", (path, text) => {
+describe("generated Lua scripts", () => {
+  it.each([...generate()])("are up to date with the Lua sources in the generated file %s", (path, text) => {
     expect(readFile(path), "stale: npm run generate").toBe(text);
   });
 
-  it("have lines that can be traced back to their files", () => {
+  it("have line numbers that map back to the source files", () => {
     const lines = generated.acquireScript.source.split("\n");
     const line = lines.findIndex((text) => text.includes("redis.call('TIME')")) + 1;
     expect(locate("acquire", line)).toMatch(/lib\/clock\.lua:\d+: local time = redis\.call\('TIME'\)$/);
@@ -26,8 +26,8 @@ describe("scripts", () => {
   });
 });
 
-onEveryEngine("scripts", (f) => {
-  it.each(scripts)("$name compiles, and has the right digests", async (script) => {
+onEveryEngine("generated Lua scripts", (f) => {
+  it.each(scripts)("$name loads in Redis and has the correct SHA-1 digests", async (script) => {
     const { source, digest, keyLockingDigest } = script;
     expect(await f.gateway.command("SCRIPT", "LOAD", source)).toBe(digest);
     const withKeyLocking = createHash("sha1").update(KEY_LOCKING + source);
@@ -177,8 +177,8 @@ const NO_PROMISE =
     " ",
   );
 
-describe("replies that replicas must acknowledge", () => {
-  it("are declared for every script", () => {
+describe("the rules for which script replies need replica acknowledgment", () => {
+  it("exist for every script that isn't listed as exempt", () => {
     const all = [...named.values()];
     const namesOf = (some: readonly Script[]) => some.map(({ name }) => name).sort();
     expect(namesOf(all.filter(({ acknowledged }) => acknowledged))).toEqual(
@@ -187,7 +187,7 @@ describe("replies that replicas must acknowledge", () => {
     expect(namesOf(all.filter(({ acknowledged }) => !acknowledged))).toEqual(NO_PROMISE);
   });
 
-  it.each(RULES)("are those of $name with the arguments $args that depend on its writes", (rule) => {
+  it.each(RULES)("require acknowledgment only for replies that depend on a write (script $name, arguments $args)", (rule) => {
     const { name, args = "", last = [], not = [] } = rule;
     const required = (reply: Reply) => named.get(name)?.acknowledged?.(reply, args.split(" "));
     for (const reply of last) expect(required(reply), JSON.stringify(reply)).toBe(true);

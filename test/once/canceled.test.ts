@@ -4,11 +4,11 @@ import { cronClient } from "../cron/client.ts";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 
-onEveryEngine("once, if the call that runs is cancelled", (f) => {
+onEveryEngine("once() when the running call is aborted", (f) => {
   it.each([
-    ["with the lock", () => ({})],
-    ["by separate requests", () => ({ locks: f.client().locks })],
-  ])("a call that waits with shareFailure runs the function itself (%s)", async (_, optionsOf) => {
+    ["combined lock and record requests", () => ({})],
+    ["separate lock and record requests", () => ({ locks: f.client().locks })],
+  ])("runs a waiting call's own function, even with shareFailure (%s)", async (_, optionsOf) => {
     const key = f.name();
     const began = gate();
     const runUntilCancelled = ({ signal }: OnceRun) => {

@@ -58,11 +58,11 @@ async function start(client: Client, task: string, work: Work) {
 onEveryEngine("close()", (f) => {
   const store = (send: typeof fetch = fetch) => restStore({ ...restOptions(f), fetch: send });
   const cases = Object.entries(CLIENTS).flatMap(([kind, create]) => [
-    { title: `${kind} with its own locks`, create, locksOf: (): Locks | undefined => undefined },
-    { title: `${kind} with locks that were passed`, create, locksOf: () => createLocks({ store: store() }) },
+    { title: `${kind} with an internal locks client`, create, locksOf: (): Locks | undefined => undefined },
+    { title: `${kind} with the locks option`, create, locksOf: () => createLocks({ store: store() }) },
   ]);
 
-  describe("of the locks whose lease gives a run its signal", () => {
+  describe("on a locks client whose lease signal was passed to once() or a cron job", () => {
     const RUNS = {
       once: (key: string, work: Work, signal?: AbortSignal) =>
         createOnce({ store: store() })(key, work, { ...(signal && { signal }) }),
@@ -71,7 +71,7 @@ onEveryEngine("close()", (f) => {
     };
 
     it.each(Object.entries(RUNS))(
-      "keeps that lease until %s has finished and is recorded",
+      "keeps the lease until %s has finished and its result is recorded",
       async (_, run) => {
         const [locks, task, finish] = [createLocks({ store: store() }), f.name(), gate()];
         const { signal, name: held } = await locks.acquire(f.name());
@@ -94,7 +94,7 @@ onEveryEngine("close()", (f) => {
     );
 
     it.each(Object.entries(RUNS))(
-      "lets %s finish although its leader resigns on the signal",
+      "lets %s finish as leader, even if an abort listener calls resign()",
       async (_, run) => {
         const [locks, election] = [createLocks({ store: store() }), f.name()];
         const { signal, resign } = await locks.election(election).campaign();
@@ -108,7 +108,7 @@ onEveryEngine("close()", (f) => {
     );
 
     it.each(Object.entries(RUNS))(
-      "aborts %s at the deadline, although the lease was logged",
+      "aborts %s at the deadline, even if the lease was serialized for logging",
       async (_, run) => {
         const [locks, begun] = [createLocks({ store: store() }), Promise.withResolvers<AbortSignal>()];
         const ended = locks.request(f.name(), (lease) => {
@@ -126,7 +126,7 @@ onEveryEngine("close()", (f) => {
     );
 
     it.each(Object.entries(RUNS))(
-      "leaves a lease to its adopter, although %s outlasts the deadline",
+      "doesn't release a lease adopted by another client, even if %s runs past the deadline",
       async (_, run) => {
         const [locks, handedOver, finish] = [
           createLocks({ store: store() }),
@@ -148,7 +148,7 @@ onEveryEngine("close()", (f) => {
       },
     );
 
-    it.each(Object.entries(RUNS))("aborts %s before the next leader begins", async (_, run) => {
+    it.each(Object.entries(RUNS))("aborts %s before the next leader is elected", async (_, run) => {
       const [locks, election] = [createLocks({ store: store() }), f.name()];
       const leadership = await locks.election(election).campaign();
       const signal = AbortSignal.any([leadership.signal, new AbortController().signal]);
@@ -160,7 +160,7 @@ onEveryEngine("close()", (f) => {
       await Promise.all([closed, started.ended, next.resign()]);
     });
 
-    it.each(Object.entries(RUNS))("keeps half a result of %s from being recorded", async (_, run) => {
+    it.each(Object.entries(RUNS))("doesn't record the partial result that %s returns after being aborted", async (_, run) => {
       const [locks, task] = [createLocks({ store: store() }), f.name()];
       const leadership = await locks.election(f.name()).campaign();
       const client = {
@@ -177,14 +177,14 @@ onEveryEngine("close()", (f) => {
     });
   });
 
-  describe.each(cases)("of $title", ({ create, locksOf }) => {
+  describe.each(cases)("on a client for $title", ({ create, locksOf }) => {
     function connect(send?: typeof fetch): Client {
       const locks = locksOf();
       return create({ store: store(send), ...(locks && { locks }) });
     }
     const runAgain = (task: string) => connect().run(task, ({ interrupted }) => ({ interrupted }));
 
-    it("lets a function finish without an abort, whatever it logs, and stores its result", async () => {
+    it("lets a running function finish and stores its result, even if the function serialized its lease", async () => {
       const [client, task] = [connect(), f.name()];
       const { ended } = await start(client, task, async ({ signal, lease }) => {
         JSON.stringify(lease);
@@ -198,7 +198,7 @@ onEveryEngine("close()", (f) => {
       expect(await runAgain(task)).toMatchObject({ result: "whole" });
     });
 
-    it("aborts after four seconds, and does not record what the function returns then", async () => {
+    it("aborts a running function after 4 seconds, and doesn't record its partial result", async () => {
       const [client, task] = [connect(), f.name()];
       let leftForCleanUpMs = 0;
       const { ended, run } = await start(client, task, async ({ signal, remainingMs }) => {
@@ -218,7 +218,7 @@ onEveryEngine("close()", (f) => {
       expect(await waiting).toMatchObject({ outcome: "ran", result: { interrupted: true } });
     });
 
-    it("lets a function finish before `until`, also one that outlasts its TTL, and waits no longer", async () => {
+    it("waits beyond the TTL for a function that finishes before `until`, then resolves promptly", async () => {
       const [client, task] = [connect(), f.name()];
       await start(client, task, ({ signal }) =>
         sleep(40_000).then(() => (signal.aborted ? "half" : "whole")),
@@ -230,7 +230,7 @@ onEveryEngine("close()", (f) => {
     });
 
     it.each([0, 1000, 9000])(
-      "ends within a second of an `until` of %i ms, on a silent database",
+      "settles within 1 second after `until` aborts at %i ms if the database is unresponsive",
       async (ms) => {
         let isSilent = false;
         const client = connect((...request) => (isSilent ? new Promise(() => {}) : fetch(...request)));
@@ -245,7 +245,7 @@ onEveryEngine("close()", (f) => {
       },
     );
 
-    it("stores a result through an outage that ends before `until`", async () => {
+    it("stores the result if a database outage ends before `until` aborts", async () => {
       let downUntil = 0;
       const client = connect(async (...request) =>
         Date.now() < downUntil ? new Response("", { status: 503 }) : fetch(...request),
@@ -259,7 +259,7 @@ onEveryEngine("close()", (f) => {
     });
 
     it.each(["SIGTERM", 0, null, new Event("pagehide")])(
-      "gives four seconds as a listener that gets %s",
+      "uses the default 4-second deadline when called as an event listener with %s",
       async (event) => {
         const client = connect();
         const listener: (given: typeof event) => Promise<void> = client.close;
@@ -272,7 +272,7 @@ onEveryEngine("close()", (f) => {
       },
     );
 
-    it("refuses an `until` that is no signal, and stays open", async () => {
+    it("rejects and leaves the client open if `until` isn't an AbortSignal", async () => {
       const client = connect();
       await expect(client.close({ until: 25_000 as never })).rejects.toThrow("until must be an AbortSignal");
       expect(await client.run(f.name(), () => {})).toMatchObject({ outcome: "ran" });
@@ -290,7 +290,7 @@ onEveryEngine("close()", (f) => {
       expect(await runAgain(task)).toMatchObject({ outcome: "ran", result: { interrupted: true } });
     });
 
-    it("ends a call that waits, and refuses later ones without a request", async () => {
+    it("rejects waiting calls, and rejects later calls without sending a request", async () => {
       const [task, finish, send] = [f.name(), gate(), vi.fn(fetch)];
       const { ended } = await start(connect(), task, () => finish.opened);
       const client = connect(send);
@@ -305,7 +305,7 @@ onEveryEngine("close()", (f) => {
       await ended;
     });
 
-    it("takes back a start whose function has not begun, before it resolves", async () => {
+    it("undoes a started attempt before resolving if its function hasn't been called yet", async () => {
       // Each iteration closes the client one request later, while that request's reply is in flight.
       for (let last = 1, hasRun = false; !hasRun; last++) {
         const [task, reached] = [f.name(), gate()];
@@ -330,7 +330,7 @@ onEveryEngine("close()", (f) => {
     });
   });
 
-  it("leaves locks that were passed open, so that a running function can still use them", async () => {
+  it("doesn't close a client passed as the locks option, so a running function can still use it", async () => {
     const [key, token, refreshed] = [f.name(), f.name(), gate()];
     const locks = createLocks({ store: store() });
     const other = await locks.acquire(f.name());
@@ -343,7 +343,7 @@ onEveryEngine("close()", (f) => {
     await locks.close();
   });
 
-  it("lets the function of request clean up under its lock, if an earlier client has used up `until`", async () => {
+  it("gives a locks.request() callback time to clean up under its lock if `until` has already aborted", async () => {
     const [locks, begun] = [createLocks({ store: store() }), gate()];
     const leftMs = locks.request(f.name(), async (lease) => {
       begun.open();
@@ -356,7 +356,7 @@ onEveryEngine("close()", (f) => {
     expect(await leftMs).toBeGreaterThan(0);
   });
 
-  it.each([1, 3])("rejects as closed if a job with %i attempts hasn't started yet", async (attempts) => {
+  it.each([1, 3])('makes cron.run() reject with "is closed" if the job has not started (attempts: %i)', async (attempts) => {
     // Load the scripts first, so that every run below sends the same requests.
     await createCron({ store: store() }).run({ job: f.name(), occurrence: "today", attempts }, () => {});
     // Each iteration closes the client one request later, while that request's reply is in flight.
@@ -379,7 +379,7 @@ onEveryEngine("close()", (f) => {
     }
   });
 
-  it("begins no further attempt of a job", async () => {
+  it("stops a failed cron job from being retried", async () => {
     const cron = createCron({ store: store() });
     const work = vi.fn(() => Promise.reject(new Error("the provider is down")));
     const ended = cron
@@ -390,7 +390,7 @@ onEveryEngine("close()", (f) => {
     expect([await ended, work.mock.calls.length]).toEqual(["Error: the provider is down", 1]);
   });
 
-  it("makes idempotent answer 503, and leaves the key to the next server", async () => {
+  it("makes idempotent() return 503, and leaves the key free for another server", async () => {
     const [closed, open] = [createOnce({ store: store() }), createOnce({ store: store() })];
     const request = { method: "POST", headers: { authorization: "Bearer ann", "idempotency-key": f.name() } };
     const send = (once: Once) =>
@@ -403,7 +403,7 @@ onEveryEngine("close()", (f) => {
     expect(await (await send(open)).text()).toBe("done");
   });
 
-  it("is no part of the types Once and Cron, which tests stub", () => {
+  it("isn't part of the Once and Cron types, so test stubs don't need it", () => {
     expectTypeOf<Once>().not.toHaveProperty("close");
     expectTypeOf<Cron>().not.toHaveProperty("close");
   });

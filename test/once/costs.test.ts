@@ -15,7 +15,7 @@ async function warmClient(f: Fixture) {
   return client;
 }
 
-onRealEngine("what once costs", (f) => {
+onRealEngine("the database cost of once()", (f) => {
   /** Includes the call's background requests. */
   async function costOf(call: () => Promise<unknown>) {
     await f.gateway.meter.reset();
@@ -26,7 +26,7 @@ onRealEngine("what once costs", (f) => {
   }
 
   it.each([{}, { keepForMs: 60_000, fingerprint: "a" }])(
-    "the first call: 2 requests and 12 billed commands; a repetition: 1 and 3 (%j)",
+    "is 2 requests and 12 billed commands for the first call, and 1 and 3 for a repeat (%j)",
     async (options) => {
       const key = f.name();
       const { once } = await warmClient(f);
@@ -36,7 +36,7 @@ onRealEngine("what once costs", (f) => {
     },
   );
 
-  it("with separate requests, as over the lock service: 5 for the first call, and 1 for a repetition", async () => {
+  it("is 5 requests for the first call and 1 for a repeat with a separate locks client", async () => {
     const key = f.name();
     const { once } = cronClient(f, { locks: f.client().locks });
     await once(f.name(), () => "loads the scripts");
@@ -45,8 +45,8 @@ onRealEngine("what once costs", (f) => {
   });
 });
 
-onEveryEngine("callers that wait for once", (f) => {
-  it("30 waiting callers have the result after one request each, which they send together", async () => {
+onEveryEngine("callers waiting for a running once() call", (f) => {
+  it("fetch the result in parallel with one request each (30 callers)", async () => {
     const key = f.name();
     const [began, end] = [gate(), gate()];
     const runner = await warmClient(f);
@@ -80,7 +80,7 @@ onEveryEngine("callers that wait for once", (f) => {
     await first;
   });
 
-  it("100 callers on 10 clients have the result together, also if the database lacks the scripts", async () => {
+  it("get the result within 4 round trips even if the script cache is empty (100 callers, 10 clients)", async () => {
     const key = f.name();
     await f.gateway.command("SCRIPT", "FLUSH");
     const clients = Array.from({ length: 10 }, () => cronClient(f));
@@ -99,7 +99,7 @@ onEveryEngine("callers that wait for once", (f) => {
       expect(performance.now() - readyAt).toBeLessThanOrEqual(4 * ROUND_TRIP_MS);
   });
 
-  it("the callers of one client share an event stream", async () => {
+  it("share one subscription if they use the same client", async () => {
     const key = f.name();
     const { once, network } = await warmClient(f);
     const slow = () => new Promise((resolve) => setTimeout(resolve, 500, "ranking"));
@@ -107,7 +107,7 @@ onEveryEngine("callers that wait for once", (f) => {
     expect(network.requests.filter(({ url }) => url.includes("subscribe"))).toHaveLength(1);
   });
 
-  it("without an event stream, waiting callers poll and have the result within a second", async () => {
+  it("poll often enough to get a result kept for 1 second if the store can't subscribe", async () => {
     const key = f.name();
     const store = { ...restStore({ url: f.gateway.url, token: TOKEN }) };
     Reflect.deleteProperty(store, "subscribe");

@@ -7,7 +7,7 @@ import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 
 const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
-onEveryEngine("once in trouble", (f) => {
+onEveryEngine("once() under database and network failures", (f) => {
   /** Starts a call that lasts until `end` is called. */
   async function startCall(key: string, keepForMs = 60_000) {
     const [began, ended] = [gate(), gate()];
@@ -30,7 +30,7 @@ onEveryEngine("once in trouble", (f) => {
     return createOnce({ store: restStore({ url: f.gateway.url, token: TOKEN, fetch: refusing }) });
   }
 
-  it("a result that the database refuses as too large is dropped, and the function does not run again", async () => {
+  it("drops a result that the database rejects as too large, and doesn't run the function again", async () => {
     const key = f.name();
     const { once, network } = cronClient(f);
     const isLarge = (commands: readonly (readonly string[])[]) => commands.join().length > 100_000;
@@ -43,7 +43,7 @@ onEveryEngine("once in trouble", (f) => {
     expect(large).toHaveBeenCalledOnce();
   });
 
-  it("a success stays one if its key is forgotten before its report is repeated", async () => {
+  it("still reports success if the key is forgotten before the request that stores the result is retried", async () => {
     const key = f.name();
     const other = cronClient(f).once;
     let losesNextReply = false;
@@ -63,7 +63,7 @@ onEveryEngine("once in trouble", (f) => {
     expect(await other(key, () => "new")).toMatchObject({ outcome: "ran", result: "new" });
   });
 
-  it("a waiting call outlasts a failover", async () => {
+  it("returns the result to a waiting call after READONLY errors during a failover", async () => {
     const key = f.name();
     const { end } = await startCall(key);
     let requests = 0;
@@ -77,14 +77,14 @@ onEveryEngine("once in trouble", (f) => {
   });
 
   it.each([
-    ["outlasts an outage", "LOADING Redis is loading", { outcome: "remembered", result: "first" }],
+    ["keeps waiting after a LOADING error", "LOADING Redis is loading", { outcome: "remembered", result: "first" }],
     [
-      "outlasts a read-only database",
+      "keeps waiting after a READONLY error",
       "READONLY this is a replica",
       { outcome: "remembered", result: "first" },
     ],
-    ["ends with any other refusal", "OOM command not allowed", { code: "refused" }],
-  ])("if its store does not retry, a waiting call %s", async (_, error, expected) => {
+    ['rejects with code "refused" after an OOM error', "OOM command not allowed", { code: "refused" }],
+  ])("with store retries disabled, a waiting call %s", async (_, error, expected) => {
     const key = f.name();
     const { end, outcome } = await startCall(key);
     let requests = 0;
@@ -101,7 +101,7 @@ onEveryEngine("once in trouble", (f) => {
     expect(await waiting).toMatchObject(expected);
   });
 
-  it("a waiting call whose request fails after the notification asks again before the result expires", async () => {
+  it("retries before the result expires if a waiting call's request fails after it's notified", async () => {
     const key = f.name();
     const { end } = await startCall(key, 1000);
     const { once, network } = cronClient(f);
@@ -113,7 +113,7 @@ onEveryEngine("once in trouble", (f) => {
     expect(await waiting).toEqual({ outcome: "remembered", result: "first" });
   });
 
-  it("a waiting call does not send a request for each failure of the others", async () => {
+  it("sends fewer than 25 requests for a waiting call that is notified of 60 failed runs", async () => {
     const key = f.name();
     const { end } = await startCall(key);
     const { once, network } = cronClient(f);
@@ -131,9 +131,9 @@ onEveryEngine("once in trouble", (f) => {
   });
 
   it.each([
-    ["with the lock", () => ({})],
-    ["by separate requests", () => ({ locks: f.client().locks })],
-  ])("shareFailure includes a run that lockAtMostForMs has ended (%s)", async (_, optionsOf) => {
+    ["combined lock and record requests", () => ({})],
+    ["separate lock and record requests", () => ({ locks: f.client().locks })],
+  ])("with shareFailure, shares the error of a run aborted by lockAtMostForMs (%s)", async (_, optionsOf) => {
     const key = f.name();
     const hangs = vi.fn(
       ({ signal }: OnceRun) =>

@@ -5,7 +5,7 @@ import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 
 onEveryEngine("once", (f) => {
-  it("runs the first call, and returns its result to concurrent and later ones", async () => {
+  it("runs the function once, and returns its result to concurrent and later calls", async () => {
     const key = f.name();
     const charge = vi.fn(async () => {
       await new Promise((resolve) => setTimeout(resolve, 50));
@@ -20,7 +20,7 @@ onEveryEngine("once", (f) => {
     expect(charge).toHaveBeenCalledOnce();
   });
 
-  it("while a call runs, others can fail at once, and another fingerprint is refused, also later", async () => {
+  it("rejects waitMs: 0 during a run, and rejects a different fingerprint during and after the run", async () => {
     const key = f.name();
     const [began, end] = [gate(), gate()];
     const { once } = cronClient(f);
@@ -52,7 +52,7 @@ onEveryEngine("once", (f) => {
     expect(await once(key, ({ attempt }) => attempt)).toMatchObject({ outcome: "ran", result: 3 });
   });
 
-  it("accepts another fingerprint after a failure, and is then tied to that one", async () => {
+  it("accepts a new fingerprint after a failure, and then rejects the old fingerprint", async () => {
     const key = f.name();
     const { once } = cronClient(f);
     await expect(once(key, fails("declined"), { fingerprint: "card-1" })).rejects.toThrow("declined");
@@ -62,7 +62,7 @@ onEveryEngine("once", (f) => {
     });
   });
 
-  it("a waiting call runs after a crash, and learns that an attempt was interrupted", async () => {
+  it("runs a waiting call with interrupted: true after the running client crashes", async () => {
     const key = f.name();
     const crashing = cronClient(f);
     const began = gate();
@@ -81,7 +81,7 @@ onEveryEngine("once", (f) => {
     expect(result).toEqual({ attempt: 2, interrupted: true });
   });
 
-  it("a start whose replies are all lost does not count as an attempt", async () => {
+  it("doesn't count an attempt if every reply to its start request is lost", async () => {
     const key = f.name();
     const work: Promise<unknown>[] = [];
     const { once, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
@@ -95,7 +95,7 @@ onEveryEngine("once", (f) => {
     expect(result).toEqual({ attempt: 1, interrupted: false });
   });
 
-  describe("while the function fails", () => {
+  describe("when the function throws", () => {
     async function fiveCalls(optionsOf: (i: number) => OnceOptions) {
       const key = f.name();
       const origin = vi.fn(async () => {
@@ -108,15 +108,15 @@ onEveryEngine("once", (f) => {
       return origin.mock.calls.length;
     }
 
-    it("each waiting call tries in turn", async () => {
+    it("runs the function again for each waiting call by default", async () => {
       expect(await fiveCalls(() => ({}))).toBe(5);
     });
 
-    it("calls with shareFailure get the failure instead", async () => {
+    it("runs the function once and rejects all waiting calls with its error if shareFailure is set", async () => {
       expect(await fiveCalls(() => ({ shareFailure: true }))).toBe(1);
     });
 
-    it("a call with shareFailure does not get a failure from before it came", async () => {
+    it("doesn't share an error from before the call started, even with shareFailure", async () => {
       const key = f.name();
       const { once } = cronClient(f);
       await expect(once(key, fails("down"))).rejects.toThrow("down");
@@ -136,7 +136,7 @@ onEveryEngine("once", (f) => {
       expect(await once(key, () => "newer")).toEqual({ outcome: "remembered", result: "new" });
     });
 
-    it("is not undone by delayed requests of the forgotten call", async () => {
+    it("isn't undone by delayed duplicates of the original call's requests", async () => {
       const key = f.name();
       const { once, network } = cronClient(f);
       await once(f.name(), () => "loads the scripts");
@@ -151,7 +151,7 @@ onEveryEngine("once", (f) => {
       });
     });
 
-    it("P3 forgets only once, however late the network repeats its request", async () => {
+    it("P3 doesn't delete a newer result if the network redelivers an old forget request", async () => {
       const key = f.name();
       const { once, network } = cronClient(f);
       const requests = [];
@@ -165,7 +165,7 @@ onEveryEngine("once", (f) => {
       expect(await once(key, () => "again")).toEqual({ outcome: "remembered", result: "new" });
     });
 
-    it("leaves a running call alone, and stores nothing for an unknown key", async () => {
+    it("returns false for a running key, and stores nothing for an unknown key", async () => {
       const [key, unknown] = [f.name(), f.name()];
       const { once } = cronClient(f);
       expect(await once(key, () => once.forget(key))).toMatchObject({ result: false, recorded: true });
@@ -182,8 +182,8 @@ onEveryEngine("once", (f) => {
   });
 });
 
-onEveryEngine("a job", (f) => {
-  it("is the same with another Unicode form or blanks around its name", async () => {
+onEveryEngine("a cron job", (f) => {
+  it("treats names as equal if they differ only in Unicode normalization or surrounding whitespace", async () => {
     const job = f.name();
     const { cron } = cronClient(f);
     const names = [`${job} caf\u00E9`, `${job} cafe\u0301`, `${job} caf\u00E9 \r\n`];

@@ -6,8 +6,8 @@ import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { fails } from "../cron/client.ts";
 import { inBothWays } from "./clients.ts";
 
-inBothWays("a key of once", (connect, f) => {
-  it("can be looked at without running it", async () => {
+inBothWays("the stored state of a once() key", (connect, f) => {
+  it("is reported by peek() as free, failed, running, or remembered", async () => {
     const [key, once] = [f.name(), connect()];
     expect(await once.peek(key)).toEqual({ state: "free" });
     expect(await f.gateway.command("KEYS", `*${key}}*`)).toEqual([]);
@@ -22,7 +22,7 @@ inBothWays("a key of once", (connect, f) => {
     expect(await once.peek(key)).toEqual({ state: "free" });
   });
 
-  it("shows a run whose lease has ended as interrupted, and a thrown redirect without throwing it", async () => {
+  it("is reported by peek() as interrupted after the lease ends, and includes a thrown redirect as data", async () => {
     const [key, once] = [f.name(), connect()];
     const redirect = new Response(null, { status: 303, headers: { location: "/done" } });
     const call = once(key, async ({ lease }) => {
@@ -34,7 +34,7 @@ inBothWays("a key of once", (connect, f) => {
     expect(await once.peek(key)).toEqual({ state: "remembered", thrown: { status: 303, location: "/done" } });
   });
 
-  it("turns a duplicate away at once while it runs, and gives it the result afterwards", async () => {
+  it('makes a duplicate call with whenRunning: "skip" return skipped during the run, and the result afterward', async () => {
     const key = f.name();
     const duplicate = () => connect()(key, fails("ran twice"), { whenRunning: "skip" });
     const first = await connect()(key, duplicate, { whenRunning: "skip" });
@@ -46,7 +46,7 @@ inBothWays("a key of once", (connect, f) => {
     expect(await duplicate()).toEqual({ outcome: "remembered", result: skipped });
   });
 
-  it("is refreshed once when six callers find the same token revoked", async () => {
+  it("is cleared only once when six callers call forget() with onlyIf for the same stale result", async () => {
     const key = f.name();
     let tokens = 0;
     const token = async () => (await connect()(key, () => `token-${++tokens}`)).result;
@@ -61,7 +61,7 @@ inBothWays("a key of once", (connect, f) => {
 });
 
 describe("once.forget with onlyIf", () => {
-  it("leaves a result that was stored between its two requests", async () => {
+  it("keeps a newer result that is stored between the onlyIf check and the delete", async () => {
     const store = memoryStore();
     const [commands, other] = [storeCommands(store), createOnce({ store })];
     const look: typeof commands.look = async (ask, options) => {
@@ -76,7 +76,7 @@ describe("once.forget with onlyIf", () => {
     expect(await other.peek("token")).toEqual({ state: "remembered", result: "new" });
   });
 
-  it("refuses a function that answers with a promise", async () => {
+  it("rejects with invalid-argument if onlyIf returns a promise", async () => {
     const once = createOnce({ store: memoryStore() });
     await once("token", () => "valid");
     const onlyIf = (async () => false) as never;
@@ -85,7 +85,7 @@ describe("once.forget with onlyIf", () => {
   });
 });
 
-it("a key that was made from a missing value is warned of, without the rest of the key", async () => {
+it('once() warns if a key has a "null" or "undefined" segment, without logging the rest of the key', async () => {
   const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
   onTestFinished(() => warn.mockRestore());
   const once = createOnce({ store: memoryStore() });

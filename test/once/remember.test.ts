@@ -5,14 +5,14 @@ const onlySuccesses = { remember: ({ ok }: Response) => ok };
 const answer = (status: number) => () => new Response("text", { status, headers: { "x-reason": "early" } });
 const ofNext = (digest: string) => Object.assign(new Error(digest), { digest });
 
-inBothWays("the option remember of once", (connect, f) => {
+inBothWays("the remember option of once()", (connect, f) => {
   it.each<[string, number, (response: Response) => boolean, string]>([
-    ["declines a 404", 404, onlySuccesses.remember, "ran"],
-    ["declines by a header", 400, ({ headers }) => !headers.has("x-reason"), "ran"],
-    ["keeps a 500", 500, () => true, "remembered"],
-    ["cannot decline a redirect", 303, () => false, "remembered"],
-    ["keeps the response if it throws", 404, () => JSON.parse(""), "remembered"],
-  ])("%s, and each caller gets a whole response", async (_, status, remember, outcome) => {
+    ["doesn't store a 404 if it returns false", 404, onlySuccesses.remember, "ran"],
+    ["can exclude a response based on a header", 400, ({ headers }) => !headers.has("x-reason"), "ran"],
+    ["stores a 500 if it returns true", 500, () => true, "remembered"],
+    ["can't prevent a redirect from being stored", 303, () => false, "remembered"],
+    ["stores the response if the callback throws", 404, () => JSON.parse(""), "remembered"],
+  ])("%s, and every caller gets the full response", async (_, status, remember, outcome) => {
     const key = f.name();
     const call = () => connect()(key, answer(status), { remember });
     const [first, second] = [await call(), await call()];
@@ -22,17 +22,17 @@ inBothWays("the option remember of once", (connect, f) => {
   });
 
   it.each([
-    ["a Response of 404", answer(404)(), 2],
+    ["a 404 Response", answer(404)(), 2],
     ["notFound()", ofNext("NEXT_HTTP_ERROR_FALLBACK;404"), 2],
     ["redirect()", ofNext("NEXT_REDIRECT;replace;/done;307;"), 1],
-  ])("passes on %s that is thrown, and runs again only after an error", async (_, thrown, runs) => {
+  ])("when the function throws %s, rethrows it and runs again only if it isn't a redirect", async (_, thrown, runs) => {
     const [key, fn] = [f.name(), vi.fn(() => Promise.reject(thrown))];
     await expect(connect()(key, fn, onlySuccesses)).rejects.toBe(thrown);
     await expect(connect()(key, fn, onlySuccesses)).rejects.toBeDefined();
     expect(fn).toHaveBeenCalledTimes(runs);
   });
 
-  it("is not asked about data, or about a response that is already stored", async () => {
+  it("isn't called for a result that isn't a Response, or for an already stored response", async () => {
     const [key, remember] = [f.name(), vi.fn(() => false)];
     await connect()(f.name(), () => ({ status: 404 }), { remember });
     await connect()(key, answer(404));
@@ -43,7 +43,7 @@ inBothWays("the option remember of once", (connect, f) => {
   it.each([
     [false, 3],
     [true, 1],
-  ])("with shareFailure: %s, lets three calls run %i times", async (shareFailure, runs) => {
+  ])("with shareFailure: %s, gives three concurrent calls the unstored 404 from %i run(s)", async (shareFailure, runs) => {
     const [key, fn] = [f.name(), vi.fn(slowly(answer(404)))];
     const all = await Promise.all(
       [1, 2, 3].map(() => connect()(key, fn, { ...onlySuccesses, shareFailure })),
@@ -55,7 +55,7 @@ inBothWays("the option remember of once", (connect, f) => {
   it.each([
     ["resolves", async () => false],
     ["rejects", () => Promise.reject(new Error("no body"))],
-  ])("logs a promise that %s as a mistake, and does not repeat the work", async (_, remember) => {
+  ])("logs an error and stores the response if the callback returns a promise that %s", async (_, remember) => {
     const log = vi.spyOn(console, "error").mockImplementation(() => {});
     onTestFinished(() => log.mockRestore());
     const key = f.name();

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { inBothWays, slowly } from "./clients.ts";
 
-inBothWays("a Response as the result of once", (connect, f) => {
+inBothWays("once() with a function that returns a Response", (connect, f) => {
   async function twice(create: () => Response | Promise<Response>, maxResultLength = 10_000) {
     const [key, fn] = [f.name(), vi.fn(create)];
     const call = () => connect()(key, fn, { maxResultLength });
@@ -10,7 +10,7 @@ inBothWays("a Response as the result of once", (connect, f) => {
     return outcomes;
   }
 
-  it("can be read by every call, and only the first gets its cookie", async () => {
+  it("gives every call a readable response, but gives Set-Cookie only to the first", async () => {
     const headers = { location: "/orders/7", "set-cookie": "session=secret" };
     const [first, again] = await twice(() => Response.json({ id: 7 }, { status: 201, headers }));
     for (const { result } of [first, again])
@@ -25,12 +25,12 @@ inBothWays("a Response as the result of once", (connect, f) => {
     ]);
   });
 
-  it.each([204, 304, 404, 499])("is remembered with the status %i and no body", async (status) => {
+  it.each([204, 304, 404, 499])("stores a response with status %i and no body", async (status) => {
     const [, again] = await twice(() => new Response(null, { status }));
     expect([again.result.status, again.result.body]).toEqual([status, null]);
   });
 
-  it("keeps its bytes, and no longer claims a compression that fetch has undone", async () => {
+  it("stores a fetched response's decoded bytes without its Content-Encoding and Content-Length", async () => {
     const fetched = new Response(Uint8Array.of(0, 255), {
       headers: { "content-encoding": "gzip", "content-length": "22" },
     });
@@ -41,7 +41,7 @@ inBothWays("a Response as the result of once", (connect, f) => {
     expect(new Uint8Array(await again.result.arrayBuffer())).toEqual(Uint8Array.of(0, 255));
   });
 
-  it("that never ends is read only up to the limit, and its first caller gets it from the start", async () => {
+  it("stops buffering an endless body at maxResultLength, and gives it to the first caller from the start", async () => {
     let parts = 0;
     const endless = new ReadableStream({ pull: (body) => body.enqueue(new Uint8Array(1000).fill(++parts)) });
     const [first, again] = await twice(() => new Response(endless));
@@ -52,17 +52,17 @@ inBothWays("a Response as the result of once", (connect, f) => {
 
   it.each<[string, () => Response | Promise<Response>, RegExp]>([
     [
-      "is a stream of events",
+      "is an event stream",
       () => new Response(new ReadableStream(), { headers: { "content-type": "text/event-stream" } }),
       /event stream/,
     ],
     [
-      "breaks off",
+      "fails midway",
       () => new Response(new ReadableStream({ pull: (body) => body.error(new Error("reset")) })),
       /reset/,
     ],
     [
-      "has been read",
+      "has already been read",
       async () => {
         const response = new Response("text");
         await response.text();
@@ -70,12 +70,12 @@ inBothWays("a Response as the result of once", (connect, f) => {
       },
       /has been read/,
     ],
-  ])("is dropped if it %s, and the work is not repeated", async (_, create, why) => {
+  ])("reports resultDropped and doesn't run again if the body %s", async (_, create, why) => {
     const [first] = await twice(create);
     expect(first).toMatchObject({ recorded: true, resultDropped: expect.stringMatching(why) });
   });
 
-  it.each([401, 429, 500, 503])("with %i is returned, and the next call runs again", async (status) => {
+  it.each([401, 429, 500, 503])("returns a %i response without storing it, so the next call runs again", async (status) => {
     const key = f.name();
     const failed = await connect()(key, () => new Response("try later", { status }));
     expect([failed.outcome, failed.result.status, await failed.result.text()]).toEqual([
@@ -89,7 +89,7 @@ inBothWays("a Response as the result of once", (connect, f) => {
   it.each([
     [false, 3],
     [true, 1],
-  ])("from 500 on, with shareFailure: %s, three calls run %i times", async (shareFailure, runs) => {
+  ])("with shareFailure: %s, gives three concurrent calls a 503 from %i run(s)", async (shareFailure, runs) => {
     const [key, fn] = [f.name(), vi.fn(slowly(() => new Response("down", { status: 503 })))];
     const outcomes = await Promise.all([1, 2, 3].map(() => connect()(key, fn, { shareFailure })));
     for (const { result } of outcomes) expect([result.status, await result.text()]).toEqual([503, "down"]);

@@ -6,7 +6,7 @@ import { onEveryEngine } from "../support/fixture.ts";
 
 const DAY_MS = 86_400_000;
 
-onEveryEngine("the result of once", (f) => {
+onEveryEngine("once() results", (f) => {
   /** Calls `once` twice with one key, from two clients. */
   async function twice<T>(work: () => T, options?: OnceOptions<T>) {
     const key = f.name();
@@ -18,7 +18,7 @@ onEveryEngine("the result of once", (f) => {
     return [first, again].map((one) => (one.status === "fulfilled" ? one.value : { thrown: one.reason }));
   }
 
-  it("is remembered although the function has released its lease", async () => {
+  it("are stored even if the function releases its own lease", async () => {
     const key = f.name();
     const call = () => cronClient(f).once(key, ({ lease }) => lease.release().then(() => "done"));
     expect(await call()).toMatchObject({ outcome: "ran", recorded: true });
@@ -27,8 +27,8 @@ onEveryEngine("the result of once", (f) => {
 
   it.each<[string, unknown]>([
     ["null", null],
-    ["an empty text", ""],
-    ["text with any characters", ["ü", "😀", "\n", "\ud800"]],
+    ["an empty string", ""],
+    ["non-ASCII text, a newline, and a lone surrogate", ["ü", "😀", "\n", "\ud800"]],
     ["100 kB", "x".repeat(100_000)],
     ["a Date", new Date(0)],
     ["a row with a Date and a BigInt", { id: 2n ** 70n, at: [new Date(5)], note: undefined }],
@@ -37,20 +37,20 @@ onEveryEngine("the result of once", (f) => {
     ["an ArrayBuffer", Uint8Array.of(1, 2, 255).buffer],
     ["typed arrays", [Float32Array.of(0.5, -1), BigInt64Array.of(-2n), Uint8ClampedArray.of(7)]],
     [
-      "a part of a larger buffer",
+      "views into a larger buffer",
       [new DataView(Uint8Array.of(1, 2, 3).buffer, 1, 1), Int16Array.of(1, 2, 3).subarray(1)],
     ],
-    ["bytes beside other types", new Map([[new Date(0), { empty: new ArrayBuffer(0), none: undefined }]])],
-    ["numbers that JSON lacks", [Number.NaN, Number.NEGATIVE_INFINITY]],
+    ["binary data mixed with other types", new Map([[new Date(0), { empty: new ArrayBuffer(0), none: undefined }]])],
+    ["NaN and -Infinity", [Number.NaN, Number.NEGATIVE_INFINITY]],
     ["a URL", { at: new URL("https://example.com/a") }],
     ["text that looks like a Date", "1970-01-01T00:00:00.000Z"],
     ["a field called __proto__", Object.fromEntries([["__proto__", { at: new Date(0) }]])],
-  ])("is the same for the first call and its repetition: %s", async (_, result) => {
+  ])("are equal for the first call and a repeated call: %s", async (_, result) => {
     const results = (await twice(() => result)).map((outcome) => "result" in outcome && outcome.result);
     expect(results).toEqual([result, result]);
   });
 
-  it("can be 700 kB of bytes", async () => {
+  it("can contain 700 kB of binary data", async () => {
     const bytes = randomBytes(700_000);
     for (const outcome of await twice(() => bytes))
       expect("result" in outcome && Buffer.isBuffer(outcome.result) && bytes.equals(outcome.result)).toBe(
@@ -58,7 +58,7 @@ onEveryEngine("the result of once", (f) => {
       );
   });
 
-  it("has the fields of a class but not its methods, in the first call too", async () => {
+  it("keep a class instance's fields but not its methods, even for the first call", async () => {
     class Charge {
       readonly at = new Date(0);
       readonly amount = { toJSON: () => "4.20" };
@@ -76,7 +76,7 @@ onEveryEngine("the result of once", (f) => {
     ["a function", () => 1, /not serializable/],
     ["a Response inside another value", [new Response("{}")], /a Response/],
     ["an Error", { error: new TypeError("declined") }, /a TypeError/],
-  ])("is dropped if it is %s, and no call fails", async (_, result, why) => {
+  ])("are reported as resultDropped, without failing any call, if the value is %s", async (_, result, why) => {
     expect(await twice(() => result, { maxResultLength: 100 })).toMatchObject([
       { outcome: "ran", result, recorded: true, resultDropped: expect.stringMatching(why) },
       { outcome: "remembered", result: undefined, resultDropped: expect.any(String) },
@@ -86,9 +86,9 @@ onEveryEngine("the result of once", (f) => {
   it.each<[string, NonNullable<OnceOptions<{ seconds: number }>["keepForMs"]>, number]>([
     ["a number", 5000, 5000],
     ["a function of the result", ({ seconds }) => seconds * 1000, 60_000],
-    ["a function whose time is too short", () => 5, 1000],
-    ["a function whose time is too long", () => Number.POSITIVE_INFINITY, 366 * DAY_MS],
-  ])("is kept for as long as keepForMs says: %s", async (_, keepForMs, expectedMs) => {
+    ["a function that returns less than the minimum", () => 5, 1000],
+    ["a function that returns more than the maximum", () => Number.POSITIVE_INFINITY, 366 * DAY_MS],
+  ])("expire according to keepForMs given as %s", async (_, keepForMs, expectedMs) => {
     const key = f.name();
     await cronClient(f).once(key, () => ({ seconds: 60 }), { keepForMs });
     const ttlMs = Number(await f.gateway.command("PTTL", `holdfast:{once:${key}}:task`));
@@ -96,14 +96,14 @@ onEveryEngine("the result of once", (f) => {
     expect(ttlMs).toBeLessThanOrEqual(expectedMs);
   });
 
-  describe("a function that ends by throwing", () => {
+  describe("when the function throws", () => {
     const throwing = (thrown: unknown) => () => {
       throw thrown;
     };
     const nextError = (digest: string) => Object.assign(new Error(digest), { digest });
 
     it.each(["NEXT_REDIRECT;push;/orders/1;307;", "NEXT_HTTP_ERROR_FALLBACK;404"])(
-      "%s of Next.js has succeeded, and its repetition throws the same",
+      "the Next.js error %s counts as success, and a repeated call rethrows it",
       async (digest) => {
         expect(await twice(throwing(nextError(digest)))).toMatchObject([
           { thrown: { digest } },
@@ -112,7 +112,7 @@ onEveryEngine("the result of once", (f) => {
       },
     );
 
-    it("a redirect of React Router has succeeded, and its repetition gets the location but no cookie", async () => {
+    it("a React Router redirect counts as success, and a repeated call gets Location but not Set-Cookie", async () => {
       const headers = { location: "/orders/1", "set-cookie": "session=secret" };
       const [, again] = await twice(throwing(new Response(null, { status: 302, headers })));
       const { thrown } = again as { thrown: Response };
@@ -122,13 +122,13 @@ onEveryEngine("the result of once", (f) => {
     it.each([
       ["redirectDocument()", "x-remix-reload-document"],
       ["replace()", "x-remix-replace"],
-    ])("the repetition of React Router's %s navigates in the same way", async (_, header) => {
+    ])("a repeated call keeps the navigation header of React Router's %s", async (_, header) => {
       const headers = { location: "/orders/1", [header]: "true" };
       const [, again] = await twice(throwing(new Response(null, { status: 302, headers })));
       expect(Object.fromEntries((again as { thrown: Response }).thrown.headers)).toEqual(headers);
     });
 
-    it("a redirect of SvelteKit has succeeded, and rethrow repeats it", async () => {
+    it("a SvelteKit redirect counts as success, and the rethrow option recreates it for a repeated call", async () => {
       class Redirect {
         readonly status: number;
         readonly location: string | undefined;
@@ -144,15 +144,15 @@ onEveryEngine("the result of once", (f) => {
     });
 
     it.each([
-      ["forbidden() of Next.js", nextError("NEXT_HTTP_ERROR_FALLBACK;403")],
-      ["Next.js's signal of a dynamic page", nextError("DYNAMIC_SERVER_USAGE")],
-      ["a response with 500", new Response(null, { status: 500 })],
+      ["Next.js's forbidden()", nextError("NEXT_HTTP_ERROR_FALLBACK;403")],
+      ["Next.js's DYNAMIC_SERVER_USAGE error", nextError("DYNAMIC_SERVER_USAGE")],
+      ["a 500 Response", new Response(null, { status: 500 })],
       [
-        "the 404 of a request",
+        "a 404 Response from fetch()",
         Object.defineProperty(new Response(null, { status: 404 }), "url", { value: "/a" }),
       ],
       ["an error with a status", Object.assign(new Error("moved"), { status: 301, location: "/a" })],
-    ])("%s has failed, and runs again", async (_, thrown) => {
+    ])("%s counts as a failure, so the next call runs again", async (_, thrown) => {
       const key = f.name();
       const { once } = cronClient(f);
       await expect(once(key, throwing(thrown))).rejects.toBe(thrown);

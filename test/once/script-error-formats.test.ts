@@ -5,8 +5,8 @@ import { createOnce } from "../../packages/sdk/once/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { changingScripts, ERROR_FORMS, withErrorsAs } from "../support/script-rewriter.ts";
 
-onEveryEngine("a server whose scripts get errors in another form", (f) => {
-  describe.each(ERROR_FORMS)("as %s", (form) => {
+onEveryEngine("once() and cron jobs on a server with a nonstandard redis.pcall error format", (f) => {
+  describe.each(ERROR_FORMS)("with errors returned as %s", (form) => {
     /** @param failing - A command that `pcall` always fails to run. */
     function newStore(failing: string) {
       const call = new RegExp(`(?<=pcall\\(['"])${failing}\\b`, "g");
@@ -14,7 +14,7 @@ onEveryEngine("a server whose scripts get errors in another form", (f) => {
       return changingScripts(restStore({ url: f.gateway.url, token: TOKEN }), change);
     }
 
-    it.each(["nothing", "RESTORE", "HMGET"])("runs a key and a job once if %s fails", async (failing) => {
+    it.each(["nothing", "RESTORE", "HMGET"])("run their function only once (failing command: %s)", async (failing) => {
       const [store, name] = [newStore(failing), f.name()];
       const [pay, report] = [vi.fn(() => "paid"), vi.fn()];
       for (let delivery = 0; delivery < 3; delivery++) {

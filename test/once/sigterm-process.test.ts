@@ -65,7 +65,7 @@ async function startProvider(bookingMs = 40) {
   return { state, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` };
 }
 
-onRealEngine("the guide's server, with SIGTERM at drawn moments", (f) => {
+onRealEngine("the locks guide's graceful shutdown example, run as a real process", (f) => {
   async function startServer(...args: string[]) {
     const env = { UPSTASH_REDIS_REST_URL: f.gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN };
     const child = spawn(process.execPath, [PROGRAM, ...args], { env, stdio: ["ignore", "pipe", "inherit"] });
@@ -105,7 +105,7 @@ onRealEngine("the guide's server, with SIGTERM at drawn moments", (f) => {
     await server.stop();
   });
 
-  it("lets a route that uses no lock finish its response", async () => {
+  it("finishes the response of a route that uses no lock after SIGTERM", async () => {
     const [tokenKey, cartKey] = [f.name(), f.name()];
     await f.gateway.command("SET", cartKey, CART);
     const server = await startServer((await startProvider()).url, tokenKey, cartKey, "10000");
@@ -114,7 +114,7 @@ onRealEngine("the guide's server, with SIGTERM at drawn moments", (f) => {
   });
 
   it.each(["waits", "has left"])(
-    "finishes a booking of six seconds whose caller %s, and books it once",
+    "finishes a 6-second booking exactly once after SIGTERM if the client %s",
     async (caller) => {
       const provider = await startProvider(6000);
       const [tokenKey, cartKey, order, leaving] = [
@@ -137,7 +137,7 @@ onRealEngine("the guide's server, with SIGTERM at drawn moments", (f) => {
     },
   );
 
-  it("does each piece of work once and whole, and leaves its successor nothing to wait for", async () => {
+  it("completes each order exactly once and leaves no locks held when SIGTERM arrives at random times", async () => {
     const provider = await startProvider();
     const [tokenKey, cartKey] = [f.name(), f.name()];
     await f.gateway.command("MSET", tokenKey, "0", cartKey, CART);

@@ -5,17 +5,17 @@ import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { inBothWays, slowly } from "./clients.ts";
 
-inBothWays("what once shares with the calls that wait", (connect, f) => {
+inBothWays("once() sharing an outcome with waiting calls", (connect, f) => {
   function together<T>(key: string, fn: () => Promise<T>, options: OnceOptions<T>) {
     return Promise.allSettled([1, 2, 3, 4].map(() => connect()(key, fn, options)));
   }
 
-  describe("a result that is not kept", () => {
+  describe("when keepForMs is zero or negative", () => {
     it.each<[string, NonNullable<OnceOptions["keepForMs"]>]>([
       ["0", 0],
       ["a function that returns 0", () => 0],
-      ["a function whose time has passed", () => -5],
-    ])("goes to all who wait, and the next call runs again: %s", async (_, keepForMs) => {
+      ["a function that returns a negative number", () => -5],
+    ])("returns the result to all waiting calls, and runs again on the next call (keepForMs is %s)", async (_, keepForMs) => {
       const key = f.name();
       const fn = vi.fn(slowly(() => new Date(5)));
       const outcomes = await together(key, fn, { keepForMs });
@@ -26,7 +26,7 @@ inBothWays("what once shares with the calls that wait", (connect, f) => {
       expect(next).toMatchObject({ outcome: "ran", recorded: true, result: { interrupted: false } });
     });
 
-    it("never goes to a call that came after it", async () => {
+    it("doesn't return the result to calls that start after the run has finished", async () => {
       const key = f.name();
       await connect()(key, () => "old", { keepForMs: 0 });
       const outcomes = await together(
@@ -40,10 +40,10 @@ inBothWays("what once shares with the calls that wait", (connect, f) => {
 
   it.each<[string, () => number, RegExp]>([
     ["returns NaN", () => Number.NaN, /keepForMs returned NaN/],
-    ["returns no number", () => "3600" as never, /of type string/],
+    ["returns a string", () => "3600" as never, /of type string/],
     ["throws", () => JSON.parse(""), /keepForMs threw an error/],
   ])(
-    "a keepForMs that %s is reported, and a retry does not repeat the work",
+    "rejects with invalid-argument but still stores the result if the keepForMs function %s",
     async (_, keepForMs, message) => {
       const key = f.name();
       await expect(connect()(key, () => "token", { keepForMs })).rejects.toMatchObject({
@@ -59,7 +59,7 @@ inBothWays("what once shares with the calls that wait", (connect, f) => {
     ["an error", Object.assign(new TypeError("refused"), { code: "invalid_grant", status: 400 })],
     ["a plain object", { code: "expired", status: 401, message: "the session has ended" }],
     ["an error with a long message", Object.assign(new Error("x".repeat(3000)), { code: 7, status: "bad" })],
-  ])("a shared failure keeps the code, status and message of %s", async (_, thrown) => {
+  ])("with shareFailure, gives every call the code, status, and message of %s", async (_, thrown) => {
     const { code, status, message } = thrown;
     const fn = vi.fn(slowly(() => Promise.reject(thrown)));
     const outcomes = await together(f.name(), fn, { shareFailure: true });
@@ -67,7 +67,7 @@ inBothWays("what once shares with the calls that wait", (connect, f) => {
     expect(fn).toHaveBeenCalledOnce();
   });
 
-  it("the other fields of an error are not stored", async () => {
+  it("doesn't store an error's custom fields, such as authorization", async () => {
     const key = f.name();
     const thrown = Object.assign(new Error("refused"), { authorization: "Bearer secret" });
     await expect(connect()(key, () => Promise.reject(thrown))).rejects.toBe(thrown);
@@ -76,8 +76,8 @@ inBothWays("what once shares with the calls that wait", (connect, f) => {
   });
 });
 
-onEveryEngine("a result of once that is not kept", (f) => {
-  it("reaches a waiting call although the next attempt has begun", async () => {
+onEveryEngine("once() with keepForMs: 0", (f) => {
+  it("returns the first run's result to a waiting call even if the next run has started", async () => {
     const key = f.name();
     async function start(result: string) {
       const [began, mayEnd] = [gate(), gate()];
@@ -104,7 +104,7 @@ onEveryEngine("a result of once that is not kept", (f) => {
     await endSecond();
   });
 
-  it("is returned although the reply to its release is lost, and the next attempt has begun", async () => {
+  it("returns its own result if the release reply is lost and another call runs in the meantime", async () => {
     const key = f.name();
     const { once, network } = cronClient(f);
     await once(f.name(), () => "loads the scripts");

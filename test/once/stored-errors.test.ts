@@ -6,20 +6,20 @@ import { onEveryEngine } from "../support/fixture.ts";
 
 const STORED = "TypeError: GET /report?page=2&token=*** failed; caused by Error: no route to ***";
 
-onEveryEngine("the record of a failure", (f) => {
+onEveryEngine("error storage", (f) => {
   const error = new TypeError("GET /report?page=2&token=s3cret failed", {
     cause: new Error("no route to postgres://ann:s3cret@db.example"),
   });
   const fail = () => Promise.reject(error);
 
-  it("of a job has the causes and no secret, and the caller gets the error itself", async () => {
+  it("stores a cron job's error with its causes and with secrets redacted, and rethrows the original", async () => {
     const [{ cron }, job] = [cronClient(f), f.name()];
     await expect(cron.run({ job, occurrence: "1" }, fail)).rejects.toBe(error);
     expect(await cron.history(job)).toMatchObject([{ state: "failed", error: STORED }]);
     expect((await cron.status({ prefix: job })).jobs).toMatchObject([{ error: STORED }]);
   });
 
-  it("of a key has the same, and the copy for other calls has the error's own message", async () => {
+  it("stores a once() error with its causes and with secrets redacted, and omits causes from peek()", async () => {
     const [{ once }, key] = [cronClient(f), f.name()];
     await expect(once(key, fail)).rejects.toBe(error);
     const keys = (await f.gateway.command("KEYS", `*${key}*`)) as string[];

@@ -4,7 +4,7 @@ import { bundleApp } from "../support/bundle.ts";
 import { deployedCompatibility } from "../support/worker.ts";
 import { startWorkerd } from "../support/workerd.ts";
 
-it("in a Worker, a call does not wait for releases that have ended in another order than they began", async () => {
+it("in a Worker, a lock call doesn't hang after background releases finish out of order", async () => {
   const code = await bundleApp(fileURLToPath(new URL("background-releases-worker.ts", import.meta.url)));
   const worker = await startWorkerd({
     name: "releases",

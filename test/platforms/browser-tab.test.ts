@@ -15,7 +15,7 @@ const SECRET = "what-the-site-signs-its-tokens-with";
 const PATIENCE = { timeout: 10_000 };
 
 // `npm test` installs Chromium, or reports that these tests cannot run. In CI, they fail without it.
-describe.skipIf(chromiumPath() === null && !process.env.CI)("a browser tab", { timeout: 30_000 }, () => {
+describe.skipIf(chromiumPath() === null && !process.env.CI)("the browser-tab example", { timeout: 30_000 }, () => {
   const stack = new AsyncDisposableStack();
   let site: Serving;
   let browser: Browser;
@@ -65,7 +65,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("a browser tab", { t
       PATIENCE,
     );
 
-  it("edits alone, and the next tab can edit when it is done", async () => {
+  it("lets one tab edit at a time, and hands the lock to the waiting tab when the first is done", async () => {
     const [first, second] = [await tab(), await tab()];
     await edit(first);
     await shows(first, "yours");
@@ -78,7 +78,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("a browser tab", { t
     expect(await second.isEnabled("#text")).toBe(true);
   });
 
-  it("never calls a lock free that somebody else holds, and says why it could not ask", async () => {
+  it('shows "reading" while another client holds the lock, and shows the error if acquiring fails', async () => {
     await using _other = await locks.acquire(name);
     const page = await tab();
     await shows(page, "reading");
@@ -94,7 +94,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("a browser tab", { t
     expect(await page.isEnabled("#edit")).toBe(true);
   });
 
-  it("is read-only as soon as its user is done, even if the release gets no answer", async () => {
+  it("becomes read-only as soon as the user clicks Done, even if the release request hangs", async () => {
     const page = await tab();
     await edit(page);
     await shows(page, "yours");
@@ -121,7 +121,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("a browser tab", { t
     await shows(page, "yours");
   });
 
-  it("shows that the lock was released by force", async () => {
+  it('shows "lost" and disables editing after the lock is force-released', async () => {
     const page = await tab();
     await edit(page);
     await shows(page, "yours");

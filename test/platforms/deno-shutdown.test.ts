@@ -5,7 +5,7 @@ import { type AppProcess, type Payments, startApp, startPayments } from "./site.
 
 const TOKEN = "test-token";
 
-describe("the app on Deno Deploy, which ends it five seconds after SIGINT", { timeout: 60_000 }, () => {
+describe("the Deno Deploy example on SIGINT, with 5 seconds before it's killed", { timeout: 60_000 }, () => {
   let gateway: Gateway;
   let payments: Payments;
   let locks: Locks;
@@ -33,7 +33,7 @@ describe("the app on Deno Deploy, which ends it five seconds after SIGINT", { ti
       );
   }
 
-  it("finishes a payment, and sends waiters away", async () => {
+  it("finishes the payment in progress, and returns 500 to requests waiting for a lock", async () => {
     const pay = await start();
     await using _busy = await locks.acquire("invoice:busy");
     const waiting = pay("busy");
@@ -47,7 +47,7 @@ describe("the app on Deno Deploy, which ends it five seconds after SIGINT", { ti
     expect(await locks.inspect("invoice:busy")).toMatchObject({ waiting: 0 });
   });
 
-  it("gives back the lock of a payment that does not end", async () => {
+  it("releases the lock of a payment that hangs", async () => {
     const pay = await start();
     payments.stall("slow");
     const paying = pay("slow");

@@ -74,7 +74,7 @@ function platforms(title: string, starts: Record<string, Start>): void {
       expect(await locks.inspect(`invoice:${invoice}`)).toMatchObject({ held: false, waiting: 0 });
     });
 
-    it("answers with Retry-After while the invoice is locked, and leaves the queue", async () => {
+    it("returns 409 with Retry-After and leaves the lock's queue if the invoice is locked", async () => {
       const invoice = id();
       await using _mine = await locks.acquire(`invoice:${invoice}`);
       const answer = await post(invoice);
@@ -86,7 +86,7 @@ function platforms(title: string, starts: Record<string, Start>): void {
       expect(payments.charges(invoice)).toBe(0);
     });
 
-    it("stops its work when the lock is lost", async () => {
+    it("aborts the payment and returns 500 if the lock is lost", async () => {
       const invoice = id();
       payments.stall(invoice);
       const answer = post(invoice);

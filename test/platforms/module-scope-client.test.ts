@@ -13,7 +13,7 @@ import { type RunningWorker, startWorkerd } from "../support/workerd.ts";
 /** Half the poll interval of a waiter that gets no notifications. */
 const AT_ONCE_MS = 2500;
 
-describe("a Worker that keeps its locks between requests", () => {
+describe("a Worker that shares a module-level locks client between requests", () => {
   let gateway: Gateway;
   let nodes: Gateway[];
   let service: RunningService;
@@ -52,11 +52,11 @@ describe("a Worker that keeps its locks between requests", () => {
 
   clearBeforeSecondTry(() => gateway);
 
-  it("gets an error that explains how to acquire locks outside of requests", async () => {
+  it("gets an error that says to use a handler if it acquires a lock in global scope", async () => {
     expect(await ask("early")).toMatch(/not allowed within global scope.*within a handler/);
   });
 
-  it("passes a lock between requests at once, even after the first waiting request has ended", async () => {
+  it("hands a lock between requests promptly, even after the first waiting request has ended", async () => {
     for (let round = 0; round < 3; round++) {
       const first = ask("work?ms=300");
       const started = performance.now();
@@ -83,7 +83,7 @@ describe("a Worker that keeps its locks between requests", () => {
     await ask("give");
   });
 
-  it("shares its semaphores, elections and latches, too", async () => {
+  it("can also share semaphores, elections, and latches between requests", async () => {
     expect(await Promise.all(Array.from({ length: 6 }, () => ask("pool")))).toEqual(
       Array(6).fill(expect.any(Number)),
     );
@@ -95,7 +95,7 @@ describe("a Worker that keeps its locks between requests", () => {
     expect(await waitersOf("order")).toBe(0);
   });
 
-  it.each(["service", "webLocks", "quorum", "facade"])("can also share %s", async (path) => {
+  it.each(["service", "webLocks", "quorum", "facade"])("serves concurrent requests promptly through other shared lock clients (%s)", async (path) => {
     for (let round = 0; round < 2; round++) {
       const started = performance.now();
       const answers = await Promise.all(Array.from({ length: 6 }, () => ask(path)));
@@ -104,19 +104,19 @@ describe("a Worker that keeps its locks between requests", () => {
     }
   });
 
-  it("finishes work that nobody awaits, and releases its lock, thanks to waitUntil", async () => {
+  it("uses waitUntil to finish an unawaited locks.request() and release its lock", async () => {
     const locks = createLocks({ store: restStore({ url: gateway.url, token: TOKEN }) });
     expect(await ask("hurry")).toBe("done");
     await vi.waitFor(async () => expect((await locks.inspect("hurried")).held).toBe(true));
     await vi.waitFor(async () => expect((await locks.inspect("hurried")).held).toBe(false), 5000);
   });
 
-  it("does not wait for the unanswered call of an ended request", async () => {
+  it("doesn't block on a Web Locks call left pending by a request that has ended", async () => {
     await ask("forget");
     expect(await Promise.race([ask("webLocks"), sleep(AT_ONCE_MS, "hangs")])).toBe(1);
   });
 
-  it("requests can wait for the run of another one", async () => {
+  it("lets concurrent requests wait for a single once() or cron run", async () => {
     expect(new Set(await Promise.all(Array.from({ length: 4 }, () => ask("once")))).size).toBe(1);
     expect((await Promise.all(Array.from({ length: 4 }, () => ask("cron")))).sort()).toEqual([
       "ran",

@@ -44,7 +44,7 @@ function newOrder() {
   return { send, place: vi.spyOn(Orders.prototype, "place") };
 }
 
-it("places an order once, and replays its response to that customer only", async () => {
+it("the NestJS example places an order once, and replays the response only to the same customer", async () => {
   const { send, place } = newOrder();
   const first = await send();
   expect(first).toEqual({ status: 201, body: expect.stringContaining("book"), isReplay: false });
@@ -54,7 +54,7 @@ it("places an order once, and replays its response to that customer only", async
   expect(await send({ user: "bob" })).toMatchObject({ status: 201, isReplay: false });
 });
 
-it("answers a duplicate with 409 while the controller runs", async () => {
+it("the NestJS example returns 409 for a duplicate request while the controller is running", async () => {
   const { send, place } = newOrder();
   const [began, ended] = [gate(), gate()];
   place.mockImplementationOnce(() => {
@@ -68,7 +68,7 @@ it("answers a duplicate with 409 while the controller runs", async () => {
   expect(place).toHaveBeenCalledOnce();
 });
 
-it("frees the key if a guard or the controller refuses", async () => {
+it("the NestJS example allows a retry after a guard's 403 or the controller's 409", async () => {
   const { send, place } = newOrder();
   vi.spyOn(SignedIn.prototype, "canActivate").mockReturnValueOnce(false);
   place.mockRejectedValueOnce(new ConflictException("sold out"));
@@ -79,7 +79,7 @@ it("frees the key if a guard or the controller refuses", async () => {
   ]);
 });
 
-it("replays Nest's 500 after an error, since the order may have been placed", async () => {
+it("the NestJS example replays a 500 after an error, since the order may have been placed", async () => {
   const { send, place } = newOrder();
   place.mockRejectedValueOnce(new Error("the mail was not sent"));
   const first = await send();
@@ -88,7 +88,7 @@ it("replays Nest's 500 after an error, since the order may have been placed", as
   expect(place).toHaveBeenCalledOnce();
 });
 
-it("lets a corrected request use the key", async () => {
+it("the NestJS example accepts a corrected request with the same key after a 400", async () => {
   const { send } = newOrder();
   expect([await send({ item: 7 }), await send()]).toMatchObject([{ status: 400 }, { status: 201 }]);
 });

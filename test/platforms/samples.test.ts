@@ -33,7 +33,7 @@ async function start(address: string, shutdown = new Shutdown(), globals = {}): 
   return run({ ...around, globals: { ...around.globals, ...globals } });
 }
 
-it("the Next.js orders route orders once per customer if the shop takes an order and answers 503", async () => {
+it("the Next.js orders route places one order per customer if the shop accepts an order but returns 503", async () => {
   const orders = new Set<string>();
   const shop = vi.fn(async (_url: string, { headers }: RequestInit) => {
     orders.add(new Headers(headers).get("idempotency-key") || crypto.randomUUID());
@@ -49,7 +49,7 @@ it("the Next.js orders route orders once per customer if the shop takes an order
   expect(await order("bob")).toEqual([201, 2]);
 });
 
-it("the lock guide's server refuses new requests on open connections while it drains", async () => {
+it("the locks guide's server returns 503 for new requests on open connections during shutdown", async () => {
   const shutdown = new Shutdown();
   const app = await start("locks-book-parcel", shutdown, { setInterval() {} });
   const book = vi.fn(async () => "parcel");
@@ -72,7 +72,7 @@ it("the Worker example has a Cron Trigger only if it has a scheduled handler", a
   expect("scheduled" in worker.default).toBe(triggers !== undefined);
 });
 
-it("a second invocation takes over within Netlify's 30 seconds if its steps have the job's ttlMs", async () => {
+it("with the Netlify guide's ttlMs and waitMs, a second invocation takes over a killed job within 30 seconds", async () => {
   vi.useFakeTimers();
   const page = readFileSync("docs/start/platforms/netlify.md", "utf8");
   const figure = (name: string) => Number(page.match(`${name}: ([\\d_]+)`)?.[1]?.replaceAll("_", ""));

@@ -60,14 +60,14 @@ afterAll(() => stack.disposeAsync());
 const pathsBelow = (prefix: string) =>
   received.flatMap(({ path }) => (path?.startsWith(prefix) ? [path] : []));
 
-it("a queue consumer handles a repeated message once", async () => {
+it("the queue consumer recipe processes a duplicated message once", async () => {
   const messages = ["a", "b", "a", "b", "last"].map((id) => ({ id, url: `${target}/message/${id}` }));
   await start({ messages });
   await vi.waitFor(() => expect(pathsBelow("/message")).toContain("/message/last"), PATIENCE);
   expect(pathsBelow("/message")).toEqual(["/message/a", "/message/b", "/message/last"]);
 });
 
-it("a Workflow holds one lease across its steps, and releases it", async () => {
+it("the Workflow recipe holds one lease across its steps, and then releases it", async () => {
   await start({ workflow: { url: `${target}/import` } });
   await vi.waitFor(() => expect(pathsBelow("/import")).toHaveLength(1), PATIENCE);
   const step = received.find(({ path }) => path === "/import");

@@ -15,13 +15,13 @@ test.each([
   expect({ ...dependencies, ...devDependencies }[name], `put version 5 back: ${reason}`).toMatch(/^5\./);
 });
 
-test("test/runtimes/package.json keeps the bundler and the runtime of wrangler 3.66, the oldest supported version", () => {
+test("test/runtimes/package.json pins the esbuild and workerd of Wrangler 3.66, the oldest supported version", () => {
   expect(manifestIn("test/runtimes").dependencies).toMatchObject({
     "esbuild-oldest": "npm:esbuild@0.17.19",
     "workerd-oldest": "npm:workerd@1.20240718.0",
   });
 });
 
-test("packageManager in package.json names the pnpm of the toolchain", () => {
+test("packageManager in package.json matches the installed pnpm version", () => {
   expect(manifestIn(".").packageManager).toBe(`pnpm@${manifestIn("node_modules/pnpm").version}`);
 });

@@ -56,7 +56,7 @@ async function doubleClick(page: Page, item: Item): Promise<void> {
   await page.mouse.click(x + 5, y + 5);
 }
 
-describe.each(Object.entries(SERVERS))("%s", (form, start) => {
+describe.each(Object.entries(SERVERS))("an idempotent route in %s", (form, start) => {
   const stack = new AsyncDisposableStack();
   let url: string;
 
@@ -97,14 +97,14 @@ describe.each(Object.entries(SERVERS))("%s", (form, start) => {
       return seen;
     }, PATIENCE);
 
-  it("replays the first response, to the same caller only", async () => {
+  it("replays the first response to the same caller, but not to another caller with the same key", async () => {
     const item = shop.add();
     expect([await send(item), await retry(item)]).toEqual(["201 1", "201 1 replayed"]);
     expect((await post(item)).headers.get("content-type")).toBe("application/json");
     expect(await send(item, { headers: { ...byAnn(item.name), authorization: "Bearer bob" } })).toBe("201 2");
   });
 
-  it("runs one of ten requests at once, and answers the others with 409", async () => {
+  it("runs the handler for one of 10 concurrent requests, and returns 409 to the rest", async () => {
     const { item, finish } = slowItem();
     const seen: string[] = [];
     const sent = Array.from({ length: 10 }, async () => seen.push(await send(item)));
@@ -114,7 +114,7 @@ describe.each(Object.entries(SERVERS))("%s", (form, start) => {
     expect([seen.at(-1), item.orders]).toEqual(["201 1", 1]);
   });
 
-  it("refuses a request without a key, with a used key, or with a body past the limit", async () => {
+  it("rejects a missing key or a key reused with a different body, and applies the body size limit", async () => {
     const [item, large] = [shop.add(), shop.add()];
     const { "idempotency-key": _, ...withoutKey } = byAnn();
     const withNote = (length: number, { name }: Item = item) => ({
@@ -129,7 +129,7 @@ describe.each(Object.entries(SERVERS))("%s", (form, start) => {
     expect([await send(item), item.orders]).toEqual(["422 key-reused", 1]);
   });
 
-  it("frees the key after a 429, and stores a 500", async () => {
+  it("reruns the handler after a 429, but replays a 500", async () => {
     const item = shop.add((response, order) =>
       response.writeHead(order === 1 ? 429 : 500).end(String(order)),
     );
@@ -140,7 +140,7 @@ describe.each(Object.entries(SERVERS))("%s", (form, start) => {
     ]);
   });
 
-  it("does not repeat a handler that has thrown", async () => {
+  it("doesn't rerun the handler on retry after it throws", async () => {
     // Send garbage instead of closing the connection, which Deno's `fetch` would retry automatically.
     const item = shop.add((response) => response.socket?.end("not HTTP\r\n\r\n"));
     expect(await send(item)).toMatch(/^500 /);
@@ -151,7 +151,7 @@ describe.each(Object.entries(SERVERS))("%s", (form, start) => {
     expect(item.orders).toBe(1);
   });
 
-  it("goes on when the client disconnects, and its retry gets the response", async () => {
+  it("finishes the handler after the client disconnects, and replays the response on retry", async () => {
     const { item, finish } = slowItem();
     const client = new AbortController();
     const first = post(item, { signal: client.signal });
@@ -163,7 +163,7 @@ describe.each(Object.entries(SERVERS))("%s", (form, start) => {
     expect([await retry(item), item.orders]).toEqual(["201 1 replayed", 1]);
   });
 
-  it("passes a stream on as it is written, and does not run again for it", async () => {
+  it("forwards an event stream as it's written, and returns 409 answer-not-kept to a retry", async () => {
     const { opened, open } = gate();
     const item = shop.add((response) => {
       response.writeHead(200, { "content-type": "text/event-stream" }).write("data: one\n\n");
@@ -179,14 +179,14 @@ describe.each(Object.entries(SERVERS))("%s", (form, start) => {
     expect([await retry(item), item.orders]).toEqual(["409 answer-not-kept", 1]);
   });
 
-  it("sends all of a response past the limit, once", async () => {
+  it("sends a response that's too large to store in full, and returns 409 answer-not-kept to a retry", async () => {
     const long = JSON.stringify("x".repeat(300_000));
     const item = shop.add((response) => response.end(long));
     expect(await send(item)).toBe(`200 ${long}`);
     expect([await retry(item), item.orders]).toEqual(["409 answer-not-kept", 1]);
   });
 
-  it("answers 503 in an outage before the handler and before a replay, and runs once", async () => {
+  it("returns 503 to a first request or a retry while the database is down, and runs the handler once", async () => {
     const item = shop.add();
     for (const [orders, afterwards] of [
       [0, "201 1"],
@@ -199,7 +199,7 @@ describe.each(Object.entries(SERVERS))("%s", (form, start) => {
     }
   });
 
-  it("sends the response in an outage that begins during the handler, and stores it afterwards", async () => {
+  it("sends the response if the database goes down mid-request, and stores it after recovery", async () => {
     const { item, finish } = slowItem();
     const first = send(item);
     await item.ordered;
@@ -211,16 +211,16 @@ describe.each(Object.entries(SERVERS))("%s", (form, start) => {
   });
 
   it.each([
-    ["takes the key", 0],
+    ["claims the key", 0],
     ["stores the response", 1],
-  ])("runs once if the reply is lost to the request that %s", async (_, replies) => {
+  ])("runs the handler once if the database's reply to the command that %s is lost", async (_, replies) => {
     const item = shop.add();
     database.repliesBeforeLoss = replies;
     expect([await send(item), await retry(item), item.orders]).toEqual(["201 1", "201 1 replayed", 1]);
     expect(database.repliesBeforeLoss).toBeLessThan(0);
   });
 
-  it("takes one order for a double click on a form in Chromium, and shows its page", async () => {
+  it("places one order and shows the confirmation page when a form is double-clicked in Chromium", async () => {
     const { item, finish } = slowItem();
     const { page, posts } = await openForm(`${shop.url}/form?action=${url}/checkout&item=${item.name}`);
     await doubleClick(page, item);
@@ -231,7 +231,7 @@ describe.each(Object.entries(SERVERS))("%s", (form, start) => {
   });
 
   if (form === "Next.js")
-    it("takes one order for a double click on a Server Action in Chromium", async () => {
+    it("places one order when a Server Action's button is double-clicked in Chromium", async () => {
       const { item, finish } = slowItem();
       const { page, posts } = await openForm(`${url}/buy?item=${item.name}`);
       let answered = 0;

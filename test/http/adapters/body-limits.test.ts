@@ -65,7 +65,7 @@ const parseUpload: RequestHandler = async (request, _response, next) => {
   next();
 };
 
-onRealEngine("the request size limit of idempotent", (fixture) => {
+onRealEngine("maxRequestBytes in the idempotency wrappers", (fixture) => {
   describe.each(["with a Content-Length", "in chunks"])("for a body sent %s", (how) => {
     /** Returns a function that uploads a large body made of one character, always with the same key. */
     async function uploader(start: Start, type: string, limit: Partial<Options> = {}) {
@@ -89,7 +89,7 @@ onRealEngine("the request size limit of idempotent", (fixture) => {
       ["a Fastify form parser", inFastify(async (stream) => ({ photo: await buffer(stream) })), FORM],
       ["c.req.json() in Hono", inHono((c, next) => c.req.json().then(next)), "application/json"],
       ["c.req.blob() in Hono", inHono((c, next) => c.req.blob().then(next)), "image/jpeg"],
-    ])("accepts and compares a large body that %s has read", async (_, start, type) => {
+    ])("by default, accepts and compares a 1.5 MB body already parsed by %s", async (_, start, type) => {
       const upload = await uploader(start, type);
       expect([await upload("a"), await upload("a"), await upload("b")]).toEqual([
         "200",
@@ -102,7 +102,7 @@ onRealEngine("the request size limit of idempotent", (fixture) => {
       ["Express", inExpress(express.json({ limit: "2mb" }))],
       ["Hono", inHono((c, next) => c.req.json().then(next))],
     ])(
-      "an explicit limit applies to a parsed body in %s, even if it equals the default",
+      "returns 413 for an oversized parsed body in %s if the limit is set explicitly, even to the default",
       async (_, start) => {
         const upload = await uploader(start, "application/json", { maxRequestBytes: 1_048_576 });
         expect(await upload("a")).toBe("413");
@@ -113,7 +113,7 @@ onRealEngine("the request size limit of idempotent", (fixture) => {
       ["Express", inExpress(express.json({ limit: "2mb" }))],
       ["Fastify", inFastify(async (stream) => stream)],
       ["Hono", inHono((_c, next) => next())],
-    ])("the default applies to a body that no parser has read in %s", async (_, start) => {
+    ])("returns 413 for an unparsed body over the default limit in %s", async (_, start) => {
       const upload = await uploader(start, "image/jpeg");
       expect(await upload("a")).toBe("413");
     });

@@ -31,8 +31,8 @@ const READERS: Record<string, RequestHandler> = {
   },
 };
 
-describe.each([true, false])("with compareBody %s", (compareBody) => {
-  it.each(Object.entries(READERS))("%s still reads the body of a client that has left", async (_, read) => {
+describe.each([true, false])("idempotent() in Express with compareBody: %s", (compareBody) => {
+  it.each(Object.entries(READERS))("keeps the request body readable after the client disconnects (read using %s)", async (_, read) => {
     const leave = new AbortController();
     const closed = gate();
     let orders = 0;
@@ -54,7 +54,7 @@ describe.each([true, false])("with compareBody %s", (compareBody) => {
   });
 });
 
-describe.concurrent("a stream whose client has left", () => {
+describe.concurrent("idempotent() in Express when the client disconnects from a streamed response", () => {
   /** Returns the retry's response body and the time since the disconnect. */
   async function leaveAndRetry(stream: RequestHandler) {
     await using server = await serve(express().use(idempotent(stream, options)));
@@ -67,11 +67,11 @@ describe.concurrent("a stream whose client has left", () => {
 
   it.each<[string, RequestHandler]>([
     [
-      "listens for the close",
+      "ends the response on its close event",
       (_, response) => response.write("half") && once(response, "close").then(() => response.end()),
     ],
     [
-      "listens for the close of its request",
+      "ends the response on the request's close event",
       (request, response) => response.write("half") && once(request, "close").finally(() => response.end()),
     ],
     [
@@ -79,20 +79,20 @@ describe.concurrent("a stream whose client has left", () => {
       (_, response) => response.once("close", () => response.end()).flushHeaders(),
     ],
     [
-      "asks whether it is closed",
+      "polls response.destroyed",
       async (_, response) => {
         while (!response.destroyed) await sleep(20, response.write("."));
         response.end();
       },
     ],
     [
-      "stops its timer with the socket",
+      "stops writing when the socket closes",
       ({ socket }, response) => {
         const timer = setInterval(() => response.write("."), 20);
         socket.once("close", () => clearInterval(timer));
       },
     ],
-  ])("ends within two seconds, and is not replayed, if it %s", async (_, stream) => {
+  ])("returns answer-not-kept to a retry within 2 seconds if the handler %s", async (_, stream) => {
     const { body, afterMs } = await leaveAndRetry(stream);
     expect(body).toContain("answer-not-kept");
     expect(afterMs).toBeLessThan(2000 + STALL_MS);
@@ -106,12 +106,12 @@ describe.concurrent("a stream whose client has left", () => {
   it.each<[string, RequestHandler]>([
     ["handler", (_, response) => writeSlowly(response)],
     ["callback", (_, response) => void writeSlowly(response)],
-  ])("is replayed whole if its %s takes longer, and never looks for the client", async (_, stream) => {
+  ])("replays the full response if a slow %s ignores the disconnect and keeps writing", async (_, stream) => {
     expect((await leaveAndRetry(stream)).body).toBe("onetwothree.");
   });
 });
 
-describe.concurrent("a stream of Fastify whose client has left", () => {
+describe.concurrent("idempotent() in Fastify when the client disconnects from a streamed response", () => {
   async function* endlessRows() {
     for (;;) yield sleep(20, "row");
   }
@@ -122,7 +122,7 @@ describe.concurrent("a stream of Fastify whose client has left", () => {
     ["is not async", (_, reply) => void reply.send(Readable.from(endlessRows()))],
     ["returns the stream", async () => Readable.from(endlessRows())],
     ["sends a web stream", async (_, reply) => reply.send(Readable.toWeb(Readable.from(endlessRows())))],
-  ])("does not stay in progress if its handler %s", async (_, stream) => {
+  ])("returns answer-not-kept to a retry if the handler %s", async (_, stream) => {
     await using app = fastify({ forceCloseConnections: true }).post("/", idempotentRoute(stream, options));
     const url = await app.listen({ port: 0, host: "127.0.0.1" });
     const init = { method: "POST", headers: byAnn(), body: "{}" };
@@ -130,7 +130,7 @@ describe.concurrent("a stream of Fastify whose client has left", () => {
     expect(await (await fetch(url, init)).json()).toMatchObject({ code: "answer-not-kept" });
   });
 
-  it("does not run beside a handler that Fastify has left waiting, whatever `remember` allows", async () => {
+  it("returns 409 to a retry while the first handler is pending, even if `remember` only keeps successes", async () => {
     const stream: RouteHandlerMethod = async (_, reply) => reply.send(Readable.from(endlessRows()));
     const route = idempotentRoute(stream, { ...options, waitMs: 3000, remember: ({ ok }) => ok });
     await using app = fastify({ forceCloseConnections: true }).post("/", route);
@@ -141,7 +141,7 @@ describe.concurrent("a stream of Fastify whose client has left", () => {
   });
 });
 
-it("a slow response over HTTP/2 is replayed as it was written", async () => {
+it("idempotent() replays the full body of a slowly written HTTP/2 response", async () => {
   const handler = idempotent(async (_request, response) => {
     response.write("[1");
     // Wait longer than the wrapper delays the end of a response.

@@ -43,7 +43,7 @@ const FORMS: Record<string, (pay: Pay) => App | Promise<App>> = {
     return (init) => app.request("/", init);
   },
   Express: (pay) => overExpress(inExpress((request, response) => response.sendStatus(pay(request)))),
-  "a router of Express that throws": (pay) =>
+  "an Express router that throws": (pay) =>
     overExpress(inExpress(express.Router().use((request) => Promise.reject(httpError(pay(request)))))),
   "Express after next()": (pay) =>
     overExpress(
@@ -61,8 +61,8 @@ const FORMS: Record<string, (pay: Pay) => App | Promise<App>> = {
   },
 };
 
-describe.each(Object.entries(FORMS))("commit() in %s", (_, create) => {
-  it.each([400, 409, 429, 503])("keeps the key after a %i, also from a corrected request", async (status) => {
+describe.each(Object.entries(FORMS))("idempotentRun().commit() in %s", (_, create) => {
+  it.each([400, 409, 429, 503])("prevents a retry from rerunning the handler after a %i, even with a different body", async (status) => {
     let tries = 0;
     const send = await create((request) => {
       if (++tries === 1) return 429;
@@ -83,7 +83,7 @@ it.each([
   ["before", [503, 503], ["charged"]],
   ["after", [503, 201], ["lost", "charged"]],
 ])(
-  "a handler that commits %s a timeout inside it asks for a retry charges once",
+  "a handler charges only once if it calls commit() %s its own timeout sends 503 with Retry-After",
   async (when, statuses, steps) => {
     const bankHasAnswered = gate();
     const done: string[] = [];

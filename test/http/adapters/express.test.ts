@@ -16,7 +16,7 @@ import { callerOf, httpError, type Options, optionsWith, otherError } from "./he
 
 // Tests the ways of responding that are specific to Express.
 
-describe("in Express", () => {
+describe("idempotent() in Express", () => {
   const onError: ErrorRequestHandler = (error, _request, response, next) =>
     response.headersSent ? next(error) : response.status(error.statusCode ?? 500).send(error.message);
 
@@ -46,74 +46,74 @@ describe("in Express", () => {
   }
 
   it.each<[string, RequestHandler, string, boolean]>([
-    ["json()", (_, response) => response.status(201).json("paid"), '201 "paid"', true],
-    ["a 204", (_, response) => response.sendStatus(204), "204 ", true],
+    ["replays a response sent with json()", (_, response) => response.status(201).json("paid"), '201 "paid"', true],
+    ["replays a 204 response", (_, response) => response.sendStatus(204), "204 ", true],
     [
-      "writeHead() and end()",
+      "replays a response sent with writeHead() and end()",
       (_, response) => response.writeHead(202, ["location", "/1"]).end("70616964", "hex"),
       "202 paid",
       true,
     ],
     [
-      "a callback",
+      "replays a response sent from a callback",
       (_, response) => void setTimeout(() => response.status(402).send("no"), 5),
       "402 no",
       true,
     ],
     [
-      "a 429 in a callback",
+      "reruns the handler after a 429 sent from a callback",
       (_, response) => void setTimeout(() => response.status(429).send("no"), 5),
       "429 no",
       false,
     ],
     [
-      "an error after the response",
+      "replays the response if the handler rejects after sending it",
       (_, response) => response.send("paid") && Promise.reject(new Error()),
       "200 paid",
       true,
     ],
-    ["next(error)", (_, __, next) => next(new Error("no")), "500 no", true],
-    ["an HTTP error that frees the key", () => Promise.reject(httpError(429)), "429 no", false],
-    ["an error with the status of another request", () => Promise.reject(otherError(429)), "429 no", true],
-    ["a 503 in its own call", (_, response) => void response.status(503).send("no"), "503 no", false],
-    ["next() with a 503 in its own call", (_, __, next) => next(httpError(503)), "503 no", false],
+    ["replays the 500 that results from next(error)", (_, __, next) => next(new Error("no")), "500 no", true],
+    ["reruns the handler after it rejects with an HTTP 429 error", () => Promise.reject(httpError(429)), "429 no", false],
+    ["replays the error response if the handler rejects with an upstream request's 429 error", () => Promise.reject(otherError(429)), "429 no", true],
+    ["reruns the handler after it sends a 503 synchronously", (_, response) => void response.status(503).send("no"), "503 no", false],
+    ["reruns the handler after it passes a 503 error to next() synchronously", (_, __, next) => next(httpError(503)), "503 no", false],
     [
-      "a 503 whose body it awaits",
+      "reruns an async handler after it awaits a body and sends it with a 503",
       async (_, response) => response.status(503).send(await nextTurn("no")),
       "503 no",
       false,
     ],
     [
-      "a 503 with Retry-After in a callback",
+      "reruns the handler after a 503 with Retry-After sent from a callback",
       (_, response) => void setTimeout(askToRetry, 5, response),
       "503 no",
       false,
     ],
     [
-      "a router's 503 with Retry-After",
+      "reruns a wrapped router after it sends a 503 with Retry-After",
       express.Router().use((_, response) => askToRetry(response)),
       "503 no",
       false,
     ],
     [
-      "a 503 with Retry-After, and then cleans up",
+      "reruns the handler after it sends a 503 with Retry-After and then does async cleanup",
       (_, response) => Promise.resolve(askToRetry(response)).then(() => nextTurn()),
       "503 no",
       false,
     ],
-    ["a router", express.Router().post("/", (_, response) => response.send("paid")), "200 paid", true],
+    ["replays the response of a wrapped router", express.Router().post("/", (_, response) => response.send("paid")), "200 paid", true],
     [
-      "a router's 429",
+      "reruns a wrapped router after it sends a 429",
       express.Router().use((_, response) => response.status(429).send("no")),
       "429 no",
       false,
     ],
-  ])("the handler responds with %s", async (_, handler, seen, isStored) => {
+  ])("on retry, %s", async (_, handler, seen, isStored) => {
     const { send } = await start(handler);
     expect([await send(), await send()]).toEqual([seen, isStored ? `${seen} replayed` : seen]);
   });
 
-  it("a read-only method of the response can be called, and its refusal is the handler's", async () => {
+  it("doesn't replay a 429 that the handler sends through a custom read-only response method", async () => {
     const addMethod: RequestHandler = (_request, response, next) => {
       Object.defineProperty(response, "busy", {
         value(this: typeof response) {
@@ -130,7 +130,7 @@ describe("in Express", () => {
     [429, "429 no", 2],
     [408, "409 answer-not-kept", 1],
     [503, "409 answer-not-kept", 1],
-  ])("after next(), a %i frees the key only if no timeout would give it", async (status, again, runs) => {
+  ])("after next(), releases the idempotency key only for a status that can't be a timeout (%i)", async (status, again, runs) => {
     const refuse = vi.fn<RequestHandler>((_request, response) => response.status(status).send("no"));
     const passOn = forExpress.idempotent<RequestHandler>((_, __, next) => next(), optionsWith({}));
     const app = express().use(allowOrigin, express.json(), passOn, refuse);
@@ -140,9 +140,9 @@ describe("in Express", () => {
   });
 
   it.each([
-    ["an error of http-errors", httpError(400), "200 paid"],
-    ["an error with the status of another request", otherError(400), "422 key-reused"],
-  ])("after a 400 for %s, only the handler's own allows a corrected request", async (_, error, corrected) => {
+    ["accepts a corrected request if the 400 came from the handler's own http-errors error", httpError(400), "200 paid"],
+    ["returns 422 for a corrected request if the 400 came from an upstream request's error", otherError(400), "422 key-reused"],
+  ])("when a key is reused after a 400, %s", async (_, error, corrected) => {
     const { send } = await start((request, response, next) =>
       request.body.mail ? response.send("paid") : next(error),
     );
@@ -153,7 +153,7 @@ describe("in Express", () => {
     ]);
   });
 
-  it("a response that has ended cannot be changed while it is stored", async () => {
+  it("throws ERR_HTTP_HEADERS_SENT and keeps the first response if the handler responds twice", async () => {
     let refusal: unknown;
     const { send } = await start((_request, response) => {
       response.end("paid");
@@ -167,7 +167,7 @@ describe("in Express", () => {
     expect(refusal).toMatchObject({ code: "ERR_HTTP_HEADERS_SENT" });
   });
 
-  it("a retry gets the stream that the handler pipes after timeoutMs", async () => {
+  it("replays a stream that the handler pipes after timeoutMs has elapsed", async () => {
     const { opened, open } = gate();
     const pay: RequestHandler = (_request, response) =>
       opened.then(() => pipeline(Readable.from(["pa", "id"]), response));
@@ -177,7 +177,7 @@ describe("in Express", () => {
     expect(await send()).toBe("200 paid replayed");
   });
 
-  it("the handler of an event stream learns that its client has left", async () => {
+  it("emits close on an event stream's response when the client disconnects", async () => {
     const closed = gate();
     const { url } = await start((_request, response) => {
       response.once("close", closed.open).type("text/event-stream").write("data: one\n\n");
@@ -187,7 +187,7 @@ describe("in Express", () => {
     await expect(closed.opened).resolves.toBeUndefined();
   });
 
-  it("a retry gets the response that the handler gives after timeoutMs, and the log has the 504", async () => {
+  it("replays a response sent after timeoutMs, and reports the original 504 to logging middleware", async () => {
     const { opened, open } = gate();
     const { send, logged } = await start(
       async (_request, response) => {
@@ -203,7 +203,7 @@ describe("in Express", () => {
     await expect.poll(() => logged).toEqual([504, 201]);
   });
 
-  it("a handler may be wrapped twice", async () => {
+  it("replays the response of a handler that is wrapped twice", async () => {
     const inner = forExpress.idempotent<RequestHandler>(
       (_, response) => response.send("paid"),
       optionsWith({}),
@@ -212,7 +212,7 @@ describe("in Express", () => {
     expect([await send(), await send()]).toEqual(["200 paid", "200 paid replayed"]);
   });
 
-  it("one wrapper may be passed twice, as a middleware for all routes and for this one", async () => {
+  it("replays the response if the same middleware is mounted both app-wide and on the route", async () => {
     const middleware = forExpress.idempotent<RequestHandler>((_, __, next) => next(), {
       store: memoryStore(),
     });
@@ -222,7 +222,7 @@ describe("in Express", () => {
     expect([await send(), await send()]).toEqual(["200 paid", "200 paid replayed"]);
   });
 
-  it("no body gets past the option key: not in a GET, and not behind another wrapper", async () => {
+  it("returns 400 if the key option returns undefined, even for a GET request with a body", async () => {
     const fulfil = vi.fn<RequestHandler>((_, response) => response.end());
     const webhook = forExpress.idempotent(fulfil, optionsWith({ key: () => undefined }));
     const { send, url } = await start(webhook);
@@ -232,7 +232,7 @@ describe("in Express", () => {
     expect([statusCode, fulfil.mock.calls]).toEqual([400, []]);
   });
 
-  it("a stream that breaks off is not repeated", async () => {
+  it("returns 409 answer-not-kept to a retry if the handler threw in the middle of a response", async () => {
     const { send } = await start((_request, response) => {
       response.write("half");
       throw new Error("broken");
@@ -248,7 +248,7 @@ describe("in Express", () => {
       ({ length }) => ({ files: { scans: [{ originalname: "a.txt", size: length, path: Math.random() }] } }),
       "three",
     ],
-  ])("an upload that a parser keeps %s is compared", async (_, describeUpload, otherContent) => {
+  ])("returns 422 if a key is reused with a different upload that the parser stores %s", async (_, describeUpload, otherContent) => {
     const parseUpload: RequestHandler = async (request, _response, next) => {
       Object.assign(request, describeUpload(await buffer(request)));
       next();
@@ -263,7 +263,7 @@ describe("in Express", () => {
     ]);
   });
 
-  it("a parsed body that refers to itself is refused with advice", async () => {
+  it("responds with an error that suggests compareBody if the parsed body has a circular reference", async () => {
     const attach: RequestHandler = (request, _response, next) => {
       request.body.fields = request.body;
       next();
@@ -273,7 +273,7 @@ describe("in Express", () => {
   });
 
   it.each([3, 60_000])(
-    "a body of %i bytes that no parser has read is compared, and left to the handler",
+    "compares an unparsed body of %i bytes on retry, and leaves it readable for the handler",
     async (length) => {
       const [headers, body] = [{ ...byAnn(), "content-type": "text/csv" }, "1".repeat(length)];
       const { send } = await start((request, response) => void request.pipe(response));
@@ -285,7 +285,7 @@ describe("in Express", () => {
     },
   );
 
-  it("an unparsed body in chunks may be empty, and gets a 413 past the limit", async () => {
+  it("accepts an empty unparsed chunked body, and returns 413 for a body over the size limit", async () => {
     const { send } = await start(
       (request, response) => void request.on("end", () => response.end("read")).resume(),
     );

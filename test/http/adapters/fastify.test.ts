@@ -11,7 +11,7 @@ import { callerOf, httpError, type Options, optionsWith, otherError } from "./he
 
 // Tests the ways of responding that are specific to Fastify.
 
-describe("in Fastify", () => {
+describe("idempotent() in Fastify", () => {
   async function start(handler: RouteHandlerMethod, options: Options = {}) {
     const app = fastify({ forceCloseConnections: true });
     app.addHook(
@@ -28,43 +28,43 @@ describe("in Fastify", () => {
   }
 
   it.each<[string, RouteHandlerMethod, string, boolean]>([
-    ["a value", async () => ({ paid: true }), '200 [{"paid":true}]', true],
-    ["nothing", async () => {}, "200 []", true],
-    ["a value and a 429", async (_, reply) => `no${reply.code(429).statusCode}`, "429 [no429]", false],
-    ["the reply", async (_, reply) => reply.code(402).send("no"), "402 [no]", true],
-    ["the reply and a 429", async (_, reply) => reply.code(429).send("no"), "429 [no]", false],
+    ["replays the value that the handler returned", async () => ({ paid: true }), '200 [{"paid":true}]', true],
+    ["replays an empty response if the handler returned nothing", async () => {}, "200 []", true],
+    ["reruns the handler after it sets status 429 and returns a value", async (_, reply) => `no${reply.code(429).statusCode}`, "429 [no429]", false],
+    ["replays a 402 sent with reply.send()", async (_, reply) => reply.code(402).send("no"), "402 [no]", true],
+    ["reruns the handler after a 429 sent with reply.send()", async (_, reply) => reply.code(429).send("no"), "429 [no]", false],
     [
-      "the reply and a 503",
+      "reruns the handler after a 503 sent asynchronously with reply.send()",
       (_, reply) => nextTurn().then(() => reply.code(503).send("no")),
       "503 [no]",
       false,
     ],
-    ["a 503 in its own call", (_, reply) => void reply.code(503).send("no"), "503 [no]", false],
-    ["a 503 as a returned error", async () => httpError(503), "503 [no]", false],
-    ["a value that cannot be serialized", async () => ({ cents: 1n }), "500 [no]", true],
-    ["a callback", (_, reply) => void setTimeout(() => reply.send("paid"), 5), "200 [paid]", true],
-    ["an HTTP error that frees the key", () => Promise.reject(httpError(429)), "429 [no]", false],
-    ["an error with the status of another request", () => Promise.reject(otherError(429)), "429 [no]", true],
+    ["reruns the handler after it sends a 503 synchronously", (_, reply) => void reply.code(503).send("no"), "503 [no]", false],
+    ["reruns the handler after it returns an HTTP 503 error", async () => httpError(503), "503 [no]", false],
+    ["replays the 500 caused by a return value that can't be serialized", async () => ({ cents: 1n }), "500 [no]", true],
+    ["replays a response sent from a callback", (_, reply) => void setTimeout(() => reply.send("paid"), 5), "200 [paid]", true],
+    ["reruns the handler after it rejects with an HTTP 429 error", () => Promise.reject(httpError(429)), "429 [no]", false],
+    ["replays the error response if the handler rejects with an upstream request's 429 error", () => Promise.reject(otherError(429)), "429 [no]", true],
     [
-      "its instance as `this`",
+      "replays the response of a handler that uses the Fastify instance as `this`",
       async function () {
         return typeof this.inject;
       },
       "200 [function]",
       true,
     ],
-  ])("the handler responds with %s", async (_, handler, seen, isStored) => {
+  ])("on retry, %s", async (_, handler, seen, isStored) => {
     const send = await start(handler);
     expect([await send(), await send()]).toEqual([seen, isStored ? `${seen} replayed` : seen]);
   });
 
   it.each<[string, (signal: AbortSignal) => Promise<unknown>]>([
-    ["throws the reason", (signal) => once(signal, "abort").then(() => signal.throwIfAborted())],
+    ["throws the abort reason", (signal) => once(signal, "abort").then(() => signal.throwIfAborted())],
     [
-      "throws an error of its own",
+      "throws its own 429 error",
       (signal) => once(signal, "abort").then(() => Promise.reject(httpError(429))),
     ],
-  ])("the 503 of handlerTimeout is neither a refusal nor stored if the handler %s", async (_, obey) => {
+  ])("returns answer-not-kept to a retry after handlerTimeout if the handler %s", async (_, obey) => {
     const pay = vi.fn<RouteHandlerMethod>((request) => obey(request.signal));
     const app = fastify().setErrorHandler(async (_error, _request, reply) => {
       await nextTurn();
@@ -77,7 +77,7 @@ describe("in Fastify", () => {
     expect([(await send()).json().code, pay.mock.calls.length]).toEqual(["answer-not-kept", 1]);
   });
 
-  it("works with inject(), which has no socket", async () => {
+  it("replays responses to inject() requests, which have no socket", async () => {
     const app = fastify().post(
       "/",
       forFastify.idempotent(async (request) => request.body, optionsWith({})),
@@ -92,7 +92,7 @@ describe("in Fastify", () => {
     ]);
   });
 
-  it("leaves a body to the handler if the route's own parser does, also with inject()", async () => {
+  it("compares a body that a custom parser passes through as a stream, and leaves it readable", async () => {
     const app = fastify();
     app.addContentTypeParser("text/csv", (_request, payload, done) => done(null, payload));
     app.post(
@@ -104,7 +104,7 @@ describe("in Fastify", () => {
     expect([(await inject("1,2")).body, (await inject("1,3")).statusCode]).toEqual(["1,2", 422]);
   });
 
-  it("a retry gets the value that the handler returns after timeoutMs", async () => {
+  it("replays a value that the handler returns after timeoutMs has elapsed", async () => {
     const { opened, open } = gate();
     const send = await start(() => opened.then(() => "paid"), { timeoutMs: 50 });
     expect(await send()).toBe("504 timeout");

@@ -10,7 +10,7 @@ import { serveApp } from "../app.ts";
 
 const GUIDE = "docs/guides/double-click.md";
 
-it("the guide's script for a fetch orders once for a double click, then hides the form until the page is reloaded", async () => {
+it("the double-click guide's fetch script places one order per double click and hides the form until reload", async () => {
   const [script] = blocksOf(
     "app",
     GUIDE,

@@ -4,7 +4,7 @@ import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { serve } from "../../support/serve.ts";
 import { byAnn } from "../app.ts";
 
-it("replays a response that the handler has fetched from a server which sends chunks", async () => {
+it("idempotent() replays a chunked upstream response that the handler returns from fetch()", async () => {
   await using bank = await serve((_request, response) => response.write("pa", () => response.end("id")));
   const pay = idempotent(() => fetch(bank.url), { store: memoryStore(), waitMs: 10_000 });
   const request = { method: "POST", headers: byAnn() };

@@ -69,9 +69,9 @@ function copying(route: (request: Request) => Response | Promise<Response>) {
 }
 
 const COPYING_NESTS: Record<string, Nest> = {
-  "fetch, with copies in between": (outer, inner, work) =>
+  "fetch, with middleware that copies the request and response": (outer, inner, work) =>
     overFetch(idempotent(copying(idempotent((_: Request) => new Response(work()), inner)), outer)),
-  "Hono inside fetch, with copies in between": (outer, inner, work) =>
+  "Hono inside fetch, with middleware that copies the request and response": (outer, inner, work) =>
     overFetch(idempotent(copying(honoApp([inner], work).fetch), outer)),
 };
 
@@ -97,44 +97,44 @@ async function answers(nest: Nest, outer: Rules, inner: Rules, users: string[], 
 const TWO_USERS = ["ann", "bob", "ann", "bob"];
 const EACH_THEIR_OWN = ["ann 1", "bob 2", "ann 1", "bob 2"];
 
-describe.each(Object.entries({ ...NESTS, ...COPYING_NESTS }))("a shared outer scope in %s", (_, nest) => {
+describe.each(Object.entries({ ...NESTS, ...COPYING_NESTS }))("nested idempotency wrappers whose outer scope is shared by all users (%s)", (_, nest) => {
   it.each<[string, Rules]>([
-    ["its scope", { scope: byUser }],
+    ["its scope option", { scope: byUser }],
     ["the Authorization header", {}],
-    ["its key", { ...SHARED, key: byUser }],
-  ])("gives nobody another's response if the inner wrapper goes by %s", async (_how, inner) => {
+    ["its key option", { ...SHARED, key: byUser }],
+  ])("never replay one user's response to another if the inner wrapper identifies users by %s", async (_how, inner) => {
     expect(await answers(nest, SHARED, inner, TWO_USERS)).toEqual(EACH_THEIR_OWN);
   });
 });
 
-describe.each(Object.entries(NESTS))("nested wrappers in %s", (_, nest) => {
-  it("ask the inner scope for each request, even if it has agreed with the outer one before", async () => {
+describe.each(Object.entries(NESTS))("nested idempotency wrappers (%s)", (_, nest) => {
+  it("check the inner scope on every request, even if it matched the outer scope earlier", async () => {
     const onlyAnn = { scope: () => (user === "ann" ? "everybody" : undefined) };
     expect(await answers(nest, SHARED, onlyAnn, TWO_USERS)).toEqual(["ann 1", "401", "ann 1", "401"]);
   });
 
-  it("tell a user from the organization of another user that has the same id", async () => {
+  it("keep users separate if one user's inner scope equals another user's outer scope", async () => {
     const byOrganization = { scope: () => (user === "1" ? "2" : "1") };
     const said = await answers(nest, byOrganization, { scope: byUser }, ["1", "5", "1", "5"]);
     expect(said).toEqual(["1 1", "5 2", "1 1", "5 2"]);
   });
 
-  it("do not replay the inner wrapper's refusal of another caller", async () => {
+  it("don't replay the inner wrapper's 400 for one user to a different user", async () => {
     const onlyBob = { key: () => (user === "bob" ? "signed" : undefined) };
     expect(await answers(nest, SHARED, onlyBob, TWO_USERS)).toEqual(["400", "bob 1", "400", "bob 1"]);
   });
 
-  it("go by the inner scope and the outer key if the inner wrapper finds no key", async () => {
+  it("use the inner scope with the outer key if the inner wrapper finds no key", async () => {
     const inner = { scope: byUser, key: () => undefined, required: false };
     expect(await answers(nest, SHARED, inner, TWO_USERS)).toEqual(EACH_THEIR_OWN);
   });
 
-  it("go by the outer scope if the inner wrapper has neither a scope nor an Authorization header", async () => {
+  it("use the outer scope if there is no inner scope and no Authorization header", async () => {
     expect(await answers(nest, { scope: byUser }, {}, TWO_USERS, false)).toEqual(EACH_THEIR_OWN);
   });
 });
 
-it("the outer wrapper also protects the code in between if both have the same scope", async () => {
+it("a retry doesn't rerun the code between two nested wrappers that have the same scope", async () => {
   const options = { store: memoryStore(), scope: () => "ann" };
   const route = idempotent((_: Request) => new Response("paid"), options);
   let runs = 0;
@@ -149,7 +149,7 @@ it("the outer wrapper also protects the code in between if both have the same sc
   ]);
 });
 
-it("a response that a handler gives to every request is not taken for an inner wrapper's", async () => {
+it("a handler runs once per user even if it returns the same Response object every time", async () => {
   const noContent = new Response(null, { status: 204 });
   const users: string[] = [];
   const nest: Nest = (outer, _, work) =>

@@ -67,7 +67,7 @@ async function measure(form: readonly string[], type: string, chunkBytes: number
   return { chunksAtFirstByte, peakChunks };
 }
 
-describe.each(SINGLE)("a source that needs no I/O, behind %s", (name) => {
+describe.each(SINGLE)("a response stream that always has data ready, wrapped in %s", (name) => {
   const cases = ["application/x-ndjson", "text/csv"].flatMap((type) =>
     [100, 4 * KB, 64 * KB].map((chunkBytes) => [type, chunkBytes] as const),
   );
@@ -93,7 +93,7 @@ const NESTED = [
 
 describe.each(
   [...SINGLE.map((name) => [name]), ...NESTED].map((form) => [form.join(" and "), form] as const),
-)("a proxied stream that the origin compresses, behind %s", (name, form) => {
+)("a gzip stream proxied from an origin server, wrapped in %s", (name, form) => {
   async function startOrigin() {
     const [mayEnd, requests] = [gate(), vi.fn()];
     const server = await serve((_request, response) => {
@@ -117,7 +117,7 @@ describe.each(
   });
 
   if (form.includes("idempotency")) {
-    it("is replayed to a retry that immediately follows its end", async () => {
+    it("is replayed to a retry sent immediately after the stream ends", async () => {
       await using origin = await startOrigin();
       const key = newName();
       const first = await send(form, origin.proxy, key);
@@ -134,7 +134,7 @@ describe.each(
   }
 
   if (name.includes("idempoten"))
-    it("is still replayed once it has finished", async () => {
+    it("is replayed after it finishes, without a second request to the origin", async () => {
       await using origin = await startOrigin();
       const key = newName();
       const first = await send(form, origin.proxy, key);

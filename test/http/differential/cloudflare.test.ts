@@ -57,7 +57,7 @@ async function fire(list: readonly Attempt[], wrap: (handler: Scheduled) => Sche
   return { hasFailed: (await Promise.all(failures)).includes(true), traced };
 }
 
-it("a trigger ends as the last attempt of its handler does without cloudflareCron", async () => {
+it("cloudflareCron reports the same outcome to Cloudflare as its last attempt would if run unwrapped", async () => {
   const property = fc.asyncProperty(fc.array(attempts, { minLength: 1, maxLength: 3 }), async (list) => {
     const alone = await Promise.all(list.map((attempt) => fire([attempt], (handler) => handler)));
     const options = { store: memoryStore(), attempts: list.length, backoff: { firstMs: 1 } };

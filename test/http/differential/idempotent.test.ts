@@ -52,7 +52,7 @@ function mayBeLost(form: string, { reply, bytes, style }: Plan, expected: Seen):
 }
 
 it.each(Object.entries(FORMS))(
-  "%s answers as without the wrapper, and a retry gets the same",
+  "%s sends the same response with and without idempotency, including on retry",
   async (form, create) => {
     const apps = create();
     await using plain = await serveScenes(await apps[0]);

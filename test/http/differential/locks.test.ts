@@ -34,9 +34,9 @@ const FORMS: Record<string, (locks: Locks) => Wrappers> = {
 
 beforeAll(() => void vi.spyOn(console, "error").mockImplementation(() => {}));
 
-onRealEngine("a handler under a lock", (f) => {
+onRealEngine("an HTTP handler wrapped in a lock", (f) => {
   it.each(Object.entries(FORMS))(
-    "responds as it does without %s, and releases the lock",
+    "sends the same response with and without %s, and releases the lock",
     async (_, create) => {
       const { locks } = f.client();
       await using plain = await serveScenes(fetchApp({}));

@@ -69,7 +69,7 @@ async function play(
 it.each([
   ["Express", slowExpressApp, inExpress],
   ["Fastify", slowFastifyApp, inFastify],
-] as const)("in %s, a timeout answers as without the wrapper, and frees no key", async (_, create, wrap) => {
+] as const)("in %s, idempotent() leaves a timeout's response unchanged, and a retry doesn't repeat the work", async (_, create, wrap) => {
   const property = fc.asyncProperty(timeouts, async (timeout) => {
     const { first } = await play(timeout, (slow) => create(timeout, slow, same));
     const { last, ...played } = await play(timeout, (slow) => create(timeout, slow, wrap as typeof same));
@@ -88,13 +88,13 @@ const DESTROYS: [string, Destroy][] = [
   ["its response", (response) => void response.destroy()],
   ["its socket", (_, socket) => void socket.destroy()],
   [
-    "its socket after other work",
+    "its socket asynchronously",
     (_, socket) => new Promise(setImmediate).then(() => void socket.destroy(new Error())),
   ],
 ];
 
 it.each(DESTROYS)(
-  "the key of a handler that ends by destroying %s is not left in progress",
+  "a retry gets answer-not-kept instead of in-progress if the handler destroys %s",
   async (_, given) => {
     const destroy = vi.fn(given);
     const viaExpress = express().use(inExpress(({ socket }, response) => destroy(response, socket)));
@@ -113,7 +113,7 @@ it.each(DESTROYS)(
   },
 );
 
-it("a retry gets the response of a callback whose socket a timeout of the server has destroyed", async () => {
+it("a retry gets the response that a callback sends after a server timeout destroys the socket", async () => {
   const id = crypto.randomUUID();
   const app = express().use(
     inExpress(({ socket }, response) => {

@@ -31,10 +31,10 @@ beforeAll(() => {
 });
 
 it.each([
-  ["(req, res)", expressApp((handler) => handler), expressApp(aroundNode)],
+  ["a (req, res) handler", expressApp((handler) => handler), expressApp(aroundNode)],
   ["a fetch handler", fetchApp({}), fetchApp({ wrap: aroundFetch })],
 ])(
-  "%s answers as without withVercelCron, and finished work is not repeated",
+  "%s sends the same response with and without withVercelCron, and isn't rerun after it succeeds",
   async (_, plainApp, wrappedApp) => {
     await using plain = await serveScenes(plainApp);
     await using wrapped = await serveScenes(wrappedApp);

@@ -45,12 +45,12 @@ beforeEach(async () => {
 });
 afterAll(() => stack.disposeAsync());
 
-it("sends one report if three environments get the same event", async () => {
+it("the scheduled Lambda example sends one report if three instances receive the same event", async () => {
   const results = await Promise.all(runtimes.map(({ invoke }) => invoke(EVENT, 30 * 60_000)));
   expect([results, reports.length]).toEqual([[SENT, SENT, SENT], 1]);
 });
 
-it("reports the handler's error to Lambda, and runs the retry", async () => {
+it("the scheduled Lambda example reports a handler error to Lambda, and runs again on retry", async () => {
   status = 500;
   expect(await runtimes[0]?.invoke(EVENT)).toMatchObject({
     error: { errorMessage: "the report was rejected: 500" },
@@ -59,7 +59,7 @@ it("reports the handler's error to Lambda, and runs the retry", async () => {
   expect([await runtimes[1]?.invoke(EVENT), reports.length]).toEqual([SENT, 2]);
 });
 
-it("sends a report for every invocation if the time is an unreplaced placeholder", async () => {
+it("the scheduled Lambda example runs on every invocation if the event time is an unreplaced placeholder", async () => {
   const event = { ...EVENT, time: "<aws.scheduler.scheduled-time>" };
   await Promise.all(runtimes.map(({ invoke }) => invoke(event)));
   expect(new Set(reports).size).toBe(3);

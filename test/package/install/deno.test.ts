@@ -17,14 +17,14 @@ async function denoProject() {
   return project;
 }
 
-it("the first example takes a lock", async () => {
+it("the first example in the Deno guide acquires a lock", async () => {
   await using project = await denoProject();
   const flags = ["--allow-net", "--allow-env", "--host", "127.0.0.1", "--port", "0"];
   await using server = await startServer(project, DENO, "serve", ...flags, "main.ts");
   expect(await (await fetch(server.url)).text()).toMatch(/^fencing token \d{16}$/);
 });
 
-it("the examples have types, and Deno's linter and formatter leave the copied files alone", async () => {
+it("the Deno examples pass deno check, and the vendored files pass deno lint and deno fmt", async () => {
   await using project = await denoProject();
   await project.write({
     "cron.ts": readFileSync("examples/deno-deploy/cron.ts", "utf8"),
@@ -35,7 +35,7 @@ it("the examples have types, and Deno's linter and formatter leave the copied fi
   await project.run(DENO, "fmt", "--check", "holdfast.js", "holdfast.d.ts");
 });
 
-it("the copied module has every name of the imports that it stands for", async () => {
+it("the vendored Deno module exports the same names as the npm entry points it replaces", async () => {
   await using project = await denoProject();
   const copied = await project.run(DENO, "eval", 'console.log(...Object.keys(await import("holdfast")))');
   const entries = ["", "/once", "/first", "/idempotency", "/cron", "/cron/platforms", "/memory"];

@@ -21,22 +21,22 @@ const asInReadme = () =>
 const WITH_OUR_NODE = ["env", `PATH=${process.env.PATH}`] as const;
 const fromGit = () => `git+file://${repository()}`;
 it.each<[string, () => [string, ...string[]]]>([
-  ["npm, from a clone, as the README prints it", () => ["sh", "-c", asInReadme()]],
-  ["npm, from git", () => ["npm", "install", fromGit()]],
+  ["npm from a clone, using the README's command", () => ["sh", "-c", asInReadme()]],
+  ["npm from Git", () => ["npm", "install", fromGit()]],
   // npm 12 needs a newer Node than the machine may have.
   [
-    "npm 12, from git",
+    "npm 12 from Git",
     () => [...WITH_OUR_NODE, "npx", "--yes", "npm@12.2.3", "install", "--allow-git=all", fromGit()],
   ],
-  ["pnpm 10, from git", () => ["npx", "--yes", "pnpm@10.20.0", "add", "--allow-build=holdfast", fromGit()]],
-  ["yarn 1, from git", () => ["npx", "--yes", "yarn@1.22.22", "add", fromGit()]],
-  ["bun, from git", () => ["npx", "--yes", "bun@1.4.5", "add", "--trust", fromGit()]],
-  ["pnpm 12, from a file", () => ["npx", "--yes", "pnpm@12.21.0", "add", file()]],
+  ["pnpm 10 from Git", () => ["npx", "--yes", "pnpm@10.20.0", "add", "--allow-build=holdfast", fromGit()]],
+  ["Yarn 1 from Git", () => ["npx", "--yes", "yarn@1.22.22", "add", fromGit()]],
+  ["Bun from Git", () => ["npx", "--yes", "bun@1.4.5", "add", "--trust", fromGit()]],
+  ["pnpm 12 from a tarball", () => ["npx", "--yes", "pnpm@12.21.0", "add", file()]],
   [
-    "yarn 4, from a file",
+    "Yarn 4 from a tarball",
     () => ["npx", "--yes", "@yarnpkg/cli-dist@4.18.1", "add", `holdfast@file:${file()}`],
   ],
-])("%s", async (_, install) => {
+])("the library, CLI, and lock service work when installed with %s", async (_, install) => {
   await using project = await newProject();
   await project.write({
     "package.json": { private: true },

@@ -131,15 +131,15 @@ afterAll(() => stack.disposeAsync());
 const call = (name: string, body = "{}") =>
   fetch(`${url}/.netlify/functions/${name}`, { method: "POST", body });
 
-it("the examples pass the type check", async () => {
+it("the Netlify examples pass type checking", async () => {
   await project.run(process.execPath, join(await installedPath("typescript"), "bin/tsc"));
 });
 
-it.each(["/pay", "/edge/pay"])("%s takes a lock", async (path) => {
+it.each(["/pay", "/edge/pay"])("the Netlify function at %s acquires a lock", async (path) => {
   expect(await (await fetch(url + path)).text()).toMatch(/^fencing token \d{16}$/);
 });
 
-it("the edge function takes a lock with the package as a deployment bundles it", async () => {
+it("the edge function acquires a lock when Holdfast is bundled by Netlify's deployment bundler", async () => {
   await using deployed = await newProject({ DENO_NO_UPDATE_CHECK: "1" });
   await project.run(process.execPath, "vendor.mjs", deployed.folder);
   await deployed.write({ "pay.mts": pay });
@@ -147,17 +147,17 @@ it("the edge function takes a lock with the package as a deployment bundles it",
   expect(await deployed.run(join(DENO_FOLDER, "deno"), "eval", program)).toMatch(/^fencing token \d{16}$/m);
 });
 
-it("Holdfast finds the waitUntil of a function", async () => {
+it("Holdfast detects a Netlify function's waitUntil, so background release is allowed", async () => {
   expect(await (await call("later")).text()).toBe("granted");
 });
 
-it("Netlify finds the schedules", async () => {
+it("Netlify detects the cron schedules of the example functions", async () => {
   const schedules = JSON.parse(await project.run(process.execPath, "schedules.mjs"));
   expect(schedules).toEqual({ digest: "0 2 * * *", reminders: "0 9 * * *" });
 });
 
 it.each(["digest", "reminders"])(
-  "the job %s repeats a run that has answered 500, and succeeds once",
+  "the scheduled %s function runs again after a 500, then only once for concurrent invocations",
   async (job) => {
     backend.failures = 1;
     expect(await (await call(job)).text()).toMatch(/status 500|returned 500/);
@@ -166,7 +166,7 @@ it.each(["digest", "reminders"])(
   },
 );
 
-it("answerOnce passes on a statusCode of 500, and then handles the event once", async () => {
+it("the answerOnce recipe returns the handler's 500, then handles concurrent redeliveries once", async () => {
   backend.failures = 1;
   const failed = await call("webhook", "event-1");
   expect([failed.status, await failed.text()]).toEqual([500, "the handler's own"]);

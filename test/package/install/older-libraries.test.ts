@@ -12,7 +12,7 @@ const devDependencies = { vitest: "2.1.9" };
 
 const read = (project: Project, name: string) => readFileSync(join(project.folder, name), "utf8");
 
-describe("with npm", () => {
+describe("Holdfast installed with npm in a project with older libraries", () => {
   let project: Project;
   /** Lists the installed packages, marking those that a production install omits. */
   const installed = () =>
@@ -35,16 +35,16 @@ describe("with npm", () => {
     return () => project[Symbol.asyncDispose]();
   });
 
-  it("nothing but the package is added, also for production", () => {
+  it("adds no other packages, and doesn't move dev dependencies into production", () => {
     expect(installed().filter((one) => !one.startsWith("node_modules/holdfast@"))).toEqual(before);
   });
 
-  it("locks work", async () => {
+  it("acquires a lock", async () => {
     await project.write({ "lock.mjs": lockProgram('import { createLocks, restStore } from "holdfast";') });
     expect(await project.run("node", "lock.mjs")).toMatch(/^fence \d+$/m);
   });
 
-  it("a route of Fastify runs once", async () => {
+  it("runs an idempotent Fastify 4 route once for a repeated request", async () => {
     await project.write({
       "route.mjs": `import fastify from "fastify";
 import { idempotent } from "holdfast/idempotency/fastify";
@@ -69,14 +69,14 @@ console.log(await send(), await send());`,
       'require("holdfast/upstash").upstashStore(require("@upstash/redis").Redis.fromEnv())',
       "1.34.5 or newer",
     ],
-  ])("%s names the version that it needs", async (use, needs) => {
+  ])("fails with an error that names the required library version on %s", async (use, needs) => {
     await project.write({
       "use.cjs": `(async () => { ${use} })().catch((error) => console.log(error.message));`,
     });
     expect(await project.run("node", "use.cjs")).toContain(needs);
   });
 
-  it("the command line connects with the project's ioredis", async () => {
+  it("uses the project's ioredis for CLI connections", async () => {
     const command = [
       "HOLDFAST_REDIS_URL=redis://127.0.0.1:1",
       "UPSTASH_REDIS_REST_URL=",
@@ -91,8 +91,8 @@ console.log(await send(), await send());`,
 describe.each([
   ["pnpm", "pnpm@12.21.0", ["--lockfile-only", "--strict-peer-dependencies"], "pnpm-lock.yaml"],
   ["yarn", "@yarnpkg/cli-dist@4.18.1", ["--mode=update-lockfile"], "yarn.lock"],
-])("with %s", (_, manager, flags, lockFile) => {
-  it("no version is in conflict, and the package does not bring a test runner into production", async () => {
+])("Holdfast installed with %s in a project with older libraries", (_, manager, flags, lockFile) => {
+  it("causes no peer dependency conflicts, and doesn't make Vitest a production dependency", async () => {
     await using project = await newProject();
     await project.write({ "package.json": { private: true, dependencies, devDependencies } });
     const said = await project.run("npx", "--yes", manager, "add", `holdfast@file:${file()}`, ...flags);

@@ -28,7 +28,7 @@ const publish = (tag: string, address: string) =>
   project.run("node", "release/scripts/publish.mjs", tag, address, ...asPublisher());
 const view = (field: string) => project.run("npm", "view", toRegistry, "holdfast", field);
 
-it("refuses a wrong tag, a missing address, and a plain npm publish", async () => {
+it("publishing fails with a mismatched tag, without a repository URL, or through plain npm publish", async () => {
   await expect(publish("v99.0.0", REPOSITORY)).rejects.toThrow(
     `package.json has version ${manifest.version}`,
   );
@@ -38,7 +38,7 @@ it("refuses a wrong tag, a missing address, and a plain npm publish", async () =
   );
 });
 
-it("publishes a version whose README links its tag, and then a prerelease that nobody gets by accident", async () => {
+it("publish.mjs points README links at the release tag, and publishes a prerelease as next, not latest", async () => {
   await publish(TAG, `${REPOSITORY}.git`);
   expect(await project.run("git", "-C", "release", "status", "--porcelain")).toBe("");
   await project.run("npm", "pkg", "set", "--prefix=release", "version=99.0.0-rc.1");

@@ -59,7 +59,7 @@ const start = (name: string) =>
   startServer(project, DENO, "run", "--allow-net", "--allow-env", "--allow-read", "host.js", name);
 const AUTHORIZED = { method: "POST", headers: { authorization: "Bearer secret" } };
 
-it("the lock is granted, and a browser can also read that it stayed busy", async () => {
+it("the Supabase pay function acquires a lock, and returns 409 with a CORS header if the lock is held", async () => {
   await using pay = await start("pay");
   expect(await (await fetch(pay.url)).text()).toMatch(/^fencing token \d{16}$/);
 
@@ -67,7 +67,7 @@ it("the lock is granted, and a browser can also read that it stayed busy", async
   expect([busy.status, busy.headers.get("access-control-allow-origin")]).toEqual([409, "*"]);
 });
 
-it("the webhook repeats an event whose query has failed, and then writes it once", async () => {
+it("the Supabase webhook reprocesses an event after a failed query, and writes it only once", async () => {
   await using webhook = await start("webhook");
   const deliver = () => fetch(webhook.url, { method: "POST", body: '{"id":"event-1"}' });
   backend.failures = 1;
@@ -76,7 +76,7 @@ it("the webhook repeats an event whose query has failed, and then writes it once
   expect(backend.written).toEqual(['{"event":"event-1"}']);
 });
 
-it("the job needs the secret, repeats a failed response, and succeeds once", async () => {
+it("the Supabase cron job requires the secret, runs again after a 500, and succeeds only once", async () => {
   await using digest = await start("digest");
   const fire = () => fetch(digest.url, AUTHORIZED);
   expect((await fetch(digest.url, { method: "POST" })).status).toBe(401);
@@ -86,7 +86,7 @@ it("the job needs the secret, repeats a failed response, and succeeds once", asy
   expect(backend.written).toEqual(["digest"]);
 });
 
-it("the job keeps its function alive when pg_net has left, until its success is recorded", async () => {
+it("the Supabase cron job uses waitUntil to record its success after the caller disconnects", async () => {
   await using digest = await start("digest");
   const pending = () => Number([...digest.output().matchAll(/^pending (\d+)$/gm)].at(-1)?.[1]);
   const [caller, work] = [new AbortController(), Promise.withResolvers<void>()];

@@ -7,7 +7,7 @@ import { usePackage } from "./projects.ts";
 
 const { file, newProject } = usePackage();
 
-it("three commands lead from an empty folder to the dashboard under wrangler dev, and holdfast keys works there", async () => {
+it("a project created by holdfast init serves the dashboard under wrangler dev, and supports holdfast keys", async () => {
   await using project = await newProject();
   await project.run("npm", "install", file());
   await project.run("npx", "--no-install", "holdfast", "init");

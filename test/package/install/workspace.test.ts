@@ -48,7 +48,7 @@ const breakScript = (name: string, line = "error('broken')") =>
 /** A line that makes a script fail to link. */
 const TYPO = "error('broken'";
 
-it("an editor goes from a name to its source", async () => {
+it("go to definition in an editor opens the TypeScript source of a workspace package", async () => {
   await using editor = await startEditor(clone.folder);
   for (const file of ["packages/cli/connect.ts", "examples/bun-server/server.ts"])
     expect(await editor.definitionOf("createLocks(", file)).toBe("packages/sdk/core/create-locks.ts");
@@ -57,7 +57,7 @@ it("an editor goes from a name to its source", async () => {
   );
 });
 
-it("a test fails while its script is broken, and passes once it is mended", async () => {
+it("pnpm test fails while a Lua script is broken, and passes once the script is fixed", async () => {
   const test = () => pnpm("test", "test/core/latch/last-poll.test.ts", "--project=quick");
   {
     await using _ = await breakScript("latch");
@@ -66,7 +66,7 @@ it("a test fails while its script is broken, and passes once it is mended", asyn
   expect(await test()).toMatch(/Test Files +1 passed/);
 });
 
-it("Vitest uses the Lua on the disk also when it is started in a package", async () => {
+it("Vitest uses the current Lua sources when started from a package directory", async () => {
   const test = () => pnpm("--dir=packages/service", "exec", "vitest", "run", "locks/break.test", "--bail=1");
   {
     await using _ = await breakScript("acquire");
@@ -75,13 +75,13 @@ it("Vitest uses the Lua on the disk also when it is started in a package", async
   expect(await test()).toMatch(/Test Files +1 passed/);
 });
 
-it("Vitest is refused below a package, where it finds no configuration and would run earlier Lua", async () => {
+it("Vitest fails with an out-of-date Lua error when started from a package's subdirectory", async () => {
   await using _ = await breakScript("acquire");
   const command = `cd packages/service/server && ${PNPM.join(" ")} vitest run locks/break.test.ts`;
   await expect(clone.run("sh", "-c", command)).rejects.toThrow("the Lua scripts may be out of date");
 });
 
-it("pnpm test in a package leaves out the files of other packages that have the same name", async () => {
+it("pnpm test in a package doesn't run other packages' test files with the same name", async () => {
   expect(await pnpm("--filter=@holdfast/sdk", "test", "/options.test")).toMatch(/Test Files +1 passed/);
 });
 
@@ -109,7 +109,7 @@ function watch(...args: string[]) {
   };
 }
 
-it("Vitest's watch mode repeats a test when its script changes, and fails it while that does not link", async () => {
+it("Vitest watch mode reruns a test when its Lua script changes, and fails if the script doesn't build", async () => {
   await using vitest = watch("--project=quick", "test/core/latch/last-poll.test.ts");
   expect(await vitest.nextRun()).toMatch(/PASS +Waiting for file changes/);
   for (const [spoil, failure] of [
@@ -127,7 +127,7 @@ it("Vitest's watch mode repeats a test when its script changes, and fails it whi
   }
 });
 
-it("Vitest's watch mode builds the Worker again for a test that runs it, and caches no such build", async () => {
+it("Vitest watch mode rebuilds the Worker after a Lua change, without adding the build to Turbo's cache", async () => {
   await using vitest = watch("test/service/deploy/worker.test.ts", "--bail=1");
   expect(await vitest.nextRun()).toMatch(/PASS +Waiting for file changes/);
   await using _ = await breakScript("acquire");
@@ -136,13 +136,13 @@ it("Vitest's watch mode builds the Worker again for a test that runs it, and cac
   expect(/^\/\/#bundle$.*?Cached \(Local\) += (\w+)/ms.exec(plan)?.[1]).toBe("false");
 });
 
-it("Vitest's --changed finds the tests of a changed script", async () => {
+it("vitest --changed selects the tests for a changed Lua script", async () => {
   await using _ = await breakScript("latch");
   const files = await pnpm("vitest", "list", "--changed", "--filesOnly", "--project=quick", "core/latch");
   expect(files).toContain("test/core/latch/last-poll.test.ts");
 });
 
-it("pnpm test runs a file in each package that has tests", async () => {
+it("every package with tests has a test script, and pnpm test runs a single file in tools", async () => {
   const tests = (await clone.run("git", "ls-files", "*.test.ts")).trim().split("\n");
   const folders = new Set(tests.map((file) => /^(?:packages\/)?[^/]+/.exec(file)?.[0]));
   // Without the script, `pnpm test` silently succeeds.
@@ -150,7 +150,7 @@ it("pnpm test runs a file in each package that has tests", async () => {
   expect(await pnpm("--dir=tools", "test", "load/options.quick.test.ts")).toMatch(/Test Files +1 passed/);
 });
 
-it("the Worker's own deploy builds the Lua on the disk, and its own build refuses a package with other Lua", async () => {
+it("the Worker's deploy script uses the current Lua sources, and its build script fails on stale Lua", async () => {
   {
     await using _ = await breakScript("acquire");
     await pnpm("--dir=apps/worker", "run", "deploy", "--dry-run", "--outdir=dist");
@@ -159,7 +159,7 @@ it("the Worker's own deploy builds the Lua on the disk, and its own build refuse
   await expect(pnpm("--dir=apps/worker", "build")).rejects.toThrow("does not match the source files");
 });
 
-it("pnpm test finds a file of a slow group, also from its package and by a part of its name", async () => {
+it("pnpm test in a package finds a slow test file by a partial name", async () => {
   expect(await pnpm("--dir", "packages/dev", "test", "node/redis-server")).toMatch(/Test Files +1 passed/);
 });
 
@@ -168,7 +168,7 @@ it("pnpm coverage writes a report", async () => {
   expect(read("coverage/index.html")).toContain("cli/output");
 });
 
-it("turbo runs the tasks of one package, and repeats its tests only after a change of what they use", async () => {
+it("Turbo caches a package's tasks, and reruns its tests after a Lua script changes", async () => {
   const turbo = (...args: string[]) => pnpm("turbo", "run", "--filter=@holdfast/cli", ...args);
   const tasks = ["test", "lint", "typecheck"];
   expect(await turbo(...tasks)).toMatch(/@holdfast\/cli:test: +Test Files +\d+ passed/);
@@ -178,7 +178,7 @@ it("turbo runs the tasks of one package, and repeats its tests only after a chan
   expect(await turbo("test")).toContain("@holdfast/cli:test: cache miss");
 });
 
-it("pnpm dev serves locks with a database of its own, and keeps them while the service and the Lua change", async () => {
+it("pnpm dev starts the lock service with a local database, and keeps locks across code and Lua reloads", async () => {
   // The standard ports may be in use on this machine.
   const [gatewayPort, port] = [await freePort(), await freePort()];
   await using _ = await change("apps/worker/.dev.vars.example", (text) =>
@@ -215,13 +215,13 @@ it("pnpm dev serves locks with a database of its own, and keeps them while the s
   });
 });
 
-it("the next pnpm dev keeps the settings that a maintainer has", async () => {
+it("the pnpm dev setup script doesn't overwrite an existing .dev.vars", async () => {
   await clone.write({ "apps/worker/.dev.vars": "HOLDFAST_API_KEY=my-own\n" });
   await pnpm("--dir", "apps/worker", "exec", "node", "write-dev-vars.mjs");
   expect(read("apps/worker/.dev.vars")).toBe("HOLDFAST_API_KEY=my-own\n");
 });
 
-it("the tools are still there after a package has got and lost a library", async () => {
+it("tsc, node, and biome still run after a dependency is added to and removed from a package", async () => {
   const inCli = ["--filter=@holdfast/cli"];
   await pnpm(...inCli, "add", "ms@2.1.3");
   await pnpm(...inCli, "remove", "ms");
@@ -230,6 +230,6 @@ it("the tools are still there after a package has got and lost a library", async
   expect(await pnpm("exec", "biome", "--version")).toContain("Version: 2.");
 });
 
-it("git ignores all that these commands have written", async () => {
+it("git status is clean after the preceding tests' commands", async () => {
   expect(await clone.run("git", "status", "--short")).toBe("");
 });
