@@ -31,8 +31,8 @@ async function expectNoTimers(clock: ManualClock): Promise<void> {
 
 const waitsForEver = ({ locks }: Client) => locks.acquire("silent", { waitMs: Number.POSITIVE_INFINITY });
 
-it.each(Object.entries({ ...calls, "acquire that waits for ever": waitsForEver }))(
-  "%s with a fetch that never answers fails in limited time",
+it.each(Object.entries({ ...calls, "acquire with waitMs: Infinity": waitsForEver }))(
+  '%s rejects with "unavailable" within 31 seconds if fetch never settles',
   async (_, call) => {
     const clock = manualClock();
     silent.mockClear();
@@ -43,7 +43,7 @@ it.each(Object.entries({ ...calls, "acquire that waits for ever": waitsForEver }
   },
 );
 
-onEveryEngine("a fetch that stops answering after the grant", (fixture) => {
+onEveryEngine("when fetch hangs after the lock is acquired", (fixture) => {
   async function held() {
     const clock = manualClock();
     const { locks, network } = await fixture.warmClient({ clock, timeoutMs: 5000 });
@@ -56,14 +56,14 @@ onEveryEngine("a fetch that stops answering after the grant", (fixture) => {
   const ends: Record<string, [(lease: Lease) => Promise<unknown>, object]> = {
     extend: [(lease) => lease.extend(), { reason: { code: "unavailable" } }],
     release: [(lease) => lease.release(), { reason: { code: "unavailable" } }],
-    "release, twice at once": [
+    "a pair of concurrent release calls": [
       (lease) => Promise.allSettled([lease.release(), lease.release()]),
       { value: [{ status: "rejected" }, { status: "rejected" }] },
     ],
     "await using": [async (lease) => lease[Symbol.asyncDispose](), { value: undefined }],
   };
 
-  it.each(Object.entries(ends))("%s settles before the lease ends", async (_, [run, expected]) => {
+  it.each(Object.entries(ends))("%s settles before the lease expires", async (_, [run, expected]) => {
     const { clock, lease, fallSilent } = await held();
     fallSilent();
     const { tookMs, settled } = await outcome(clock, run(lease));
@@ -75,24 +75,24 @@ onEveryEngine("a fetch that stops answering after the grant", (fixture) => {
   type Work = () => Promise<number>;
   const ways: Record<string, (locks: Locks, name: string, work: Work) => Promise<number>> = {
     request: (locks, name, work) => locks.request(name, work),
-    "request within a lease": (locks, name, work) =>
+    "request nested within another lease": (locks, name, work) =>
       locks.request(name, (lease) => locks.request(name, { within: lease }, work)),
-    "request of a semaphore": (locks, name, work) => locks.semaphore(name, { permits: 2 }).request(work),
+    "semaphore.request": (locks, name, work) => locks.semaphore(name, { permits: 2 }).request(work),
     async "await using"(locks, name, work) {
       await using _ = await locks.acquire(name);
       return await work();
     },
-    async "await using several names"(locks, name, work) {
+    async "await using with acquireAll"(locks, name, work) {
       await using _ = await locks.acquireAll([name, `${name}-2`]);
       return await work();
     },
-    async "await using a leadership"(locks, name, work) {
+    async "await using with an election campaign"(locks, name, work) {
       await using _ = await locks.election(name).campaign();
       return await work();
     },
   };
 
-  it.each(Object.entries(ways))("%s returns the result of finished work within a second", async (_, run) => {
+  it.each(Object.entries(ways))("%s returns the result within a second of the work finishing", async (_, run) => {
     const { clock, locks, fallSilent } = await held();
     const began = vi.fn();
     const requesting = run(locks, fixture.name(), async () => {
@@ -108,8 +108,8 @@ onEveryEngine("a fetch that stops answering after the grant", (fixture) => {
   });
 
   const webLocks: typeof ways = {
-    "a web lock": (locks, name, work) => createLockManager(locks).request(name, work),
-    async "a web lock behind a request without an answer"(locks, name, work) {
+    "a Web Locks request": (locks, name, work) => createLockManager(locks).request(name, work),
+    async "a Web Locks request whose callback starts another request that hangs"(locks, name, work) {
       const manager = createLockManager(locks);
       return manager.request(name, async () => {
         const result = await work();
@@ -120,7 +120,7 @@ onEveryEngine("a fetch that stops answering after the grant", (fixture) => {
   };
 
   it.each(Object.entries(webLocks))(
-    "%s returns the result of finished work within a second",
+    "%s returns the result within a second of the work finishing",
     async (_, run) => {
       const { clock, locks, fallSilent } = await held();
       let silentAt = 0;
@@ -136,7 +136,7 @@ onEveryEngine("a fetch that stops answering after the grant", (fixture) => {
     },
   );
 
-  it("the release after that continues, and waitUntil keeps it alive", async () => {
+  it("request() keeps retrying the release in the background and passes that work to waitUntil", async () => {
     const clock = manualClock();
     const work: Promise<unknown>[] = [];
     const name = fixture.name();

@@ -29,9 +29,9 @@ async function putFenceAhead({ gateway }: Fixture, name: string, fence: number, 
 onEveryEngine("P2 fencing tokens", (fixture) => {
   const losses: [string, () => Promise<unknown>][] = [
     ["all keys are lost", () => fixture.gateway.command("FLUSHALL")],
-    ["the engine restarts without data", () => fixture.restartEngine()],
+    ["the database restarts without its data", () => fixture.restartEngine()],
   ];
-  it.each(losses)("P2 increase even if %s", async (_, lose) => {
+  it.each(losses)("P2 tokens keep increasing even if %s", async (_, lose) => {
     const name = fixture.name();
     const { locks } = fixture.client();
     const fences: number[] = [];
@@ -47,7 +47,7 @@ onEveryEngine("P2 fencing tokens", (fixture) => {
     expectGrowth(fences);
   });
 
-  it("P2 ahead of the clock keep increasing, and are remembered until the clock has passed them", async () => {
+  it("P2 a token ahead of the server clock is stored until the clock passes it, and later tokens are higher", async () => {
     const name = fixture.name();
     const { locks } = fixture.client();
     const ahead = await putFenceAhead(fixture, name, await grant(locks, name), HOUR_MS);

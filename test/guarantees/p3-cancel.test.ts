@@ -6,7 +6,7 @@ import { recordEndsAt } from "../support/server-state.ts";
 
 const FREE = { held: false };
 
-onEveryEngine("P3 cancelled attempts", (fixture) => {
+onEveryEngine("P3 canceled acquire attempts", (fixture) => {
   /** Aborts an acquire while its request is in flight. Returns that request and the cancel request. */
   async function abandoned(name: string, executed: boolean): Promise<[RecordedRequest, RecordedRequest]> {
     const background: Promise<unknown>[] = [];
@@ -25,7 +25,7 @@ onEveryEngine("P3 cancelled attempts", (fixture) => {
   }
 
   it.each([0, 10, 40])(
-    "P3 an acquire that arrives after its cancellation and %i other leases gets no lease",
+    "P3 a delayed acquire request gets no lease if it arrives after its cancellation and %i other leases",
     async (others) => {
       const name = fixture.name();
       const [acquire, takeBack] = await abandoned(name, false);
@@ -39,7 +39,7 @@ onEveryEngine("P3 cancelled attempts", (fixture) => {
     },
   );
 
-  it("P3 a cancellation releases the name once, however often it is executed", async () => {
+  it("P3 canceling releases the lock, and duplicate cancel requests don't affect the next holder", async () => {
     const name = fixture.name();
     const [acquire, takeBack] = await abandoned(name, true);
     expect(await readState(fixture, name)).toMatchObject(FREE);
@@ -55,7 +55,7 @@ onEveryEngine("P3 cancelled attempts", (fixture) => {
     expect(await next.release()).toBe("released");
   });
 
-  it("P3 cancelling an acquire that found the name busy does not affect the holder", async () => {
+  it("P3 canceling an acquire on a held lock doesn't affect the holder", async () => {
     const { name, holder } = await heldName(fixture);
     const [acquire, takeBack] = await abandoned(name, true);
     for (const request of [takeBack, acquire, takeBack]) await fixture.deliver(request);

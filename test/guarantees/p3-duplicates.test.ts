@@ -7,7 +7,7 @@ import { recordEndsAt } from "../support/server-state.ts";
 
 const FREE = { held: false };
 
-onEveryEngine("P3 repeated requests", (fixture) => {
+onEveryEngine("P3 duplicate requests", (fixture) => {
   const deliverTimes = async (times: number, request: RecordedRequest) => {
     for (let i = 0; i < times; i++) await fixture.deliver(request);
   };
@@ -16,7 +16,7 @@ onEveryEngine("P3 repeated requests", (fixture) => {
     for (let i = 0; i < times; i++) expect(await (await locks.acquire(name)).release()).toBe("released");
   };
 
-  it("P3 a forceRelease that is executed twice returns the same", async () => {
+  it("P3 forceRelease returns the original result if the server executes the request twice", async () => {
     const name = fixture.name();
     const { locks, network } = await fixture.warmClient();
     network.fail({ action: "duplicate", times: 2 });
@@ -26,7 +26,7 @@ onEveryEngine("P3 repeated requests", (fixture) => {
     expect(await locks.forceRelease(name)).toBe(false);
   });
 
-  it("P3 a repeated acquire returns the current lease, with the same fencing token and the whole TTL", async () => {
+  it("P3 a repeated acquire returns the current lease with the same fencing token and a full TTL", async () => {
     const name = fixture.name();
     const client = await fixture.warmClient();
     const lease = await client.locks.acquire(name, { ttlMs: 5000, attemptId: "attempt-of-p3" });
@@ -40,7 +40,7 @@ onEveryEngine("P3 repeated requests", (fixture) => {
     expect(await readState(fixture, name)).toMatchObject({ ...FREE, lastFence: lease.fence });
   });
 
-  it("P1 an attemptId that is used again gets no more than it had", async () => {
+  it("P1 reusing a read lock's attemptId returns the same read lease and can't acquire the write lock", async () => {
     const { read, write } = fixture.client().locks.readWrite(fixture.name());
     const reused = { attemptId: "attempt-of-a-reader", waitMs: 0 };
     const { fence } = await read.acquire(reused);
@@ -54,7 +54,7 @@ onEveryEngine("P3 repeated requests", (fixture) => {
     ["expired", ({ name }) => eventually(async () => (await readState(fixture, name)).held, false)],
   ];
   it.each(ends.flatMap(([how, end]) => [0, 10].map((others) => ({ how, end, others }))))(
-    "P3 a repeated acquire gets no lease after its own was $how and $others other leases followed",
+    "P3 a repeated acquire gets no lease once the original is $how and $others other leases have followed",
     async ({ end, others }) => {
       const name = fixture.name();
       const client = await fixture.warmClient();
@@ -96,7 +96,7 @@ onEveryEngine("P3 repeated requests", (fixture) => {
     },
   );
 
-  it("P3 two processes that wait with one attemptId get one permit, and release it once", async () => {
+  it("P3 two clients waiting with the same attemptId use one permit, which is freed only once", async () => {
     const semaphore = (name: string) => fixture.client().locks.semaphore(name, { permits: 3 });
     const name = fixture.name();
     const holder = await semaphore(name).acquire({ weight: 3 });

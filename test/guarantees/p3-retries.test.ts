@@ -33,13 +33,13 @@ const verbs: Record<string, (locks: Locks, name: string) => Promise<[call: Call,
 };
 
 const troubles: Record<string, FetchFault & { reason: string }> = {
-  "its request was lost": { action: "drop-request", reason: "network" },
-  "its reply was lost": { action: "drop-reply", reason: "network" },
-  "no answer came in time": { action: "hang", reason: "timeout" },
-  "no answer came to what was executed": { action: "hang", afterExecuting: true, reason: "timeout" },
-  "a 503": { action: "status", status: 503, reason: "status" },
-  "a 502 to what was executed": { action: "status", status: 502, afterExecuting: true, reason: "status" },
-  "a 429": { action: "status", status: 429, reason: "status" },
+  "a lost request": { action: "drop-request", reason: "network" },
+  "a lost reply": { action: "drop-reply", reason: "network" },
+  "a timeout before the server executes it": { action: "hang", reason: "timeout" },
+  "a timeout after the server has executed it": { action: "hang", afterExecuting: true, reason: "timeout" },
+  "a 503 response": { action: "status", status: 503, reason: "status" },
+  "a 502 response to an executed request": { action: "status", status: 502, afterExecuting: true, reason: "status" },
+  "a 429 response": { action: "status", status: 429, reason: "status" },
 };
 
 onEveryEngine("P3 retries", (fixture) => {
@@ -47,7 +47,7 @@ onEveryEngine("P3 retries", (fixture) => {
     Object.keys(troubles).map((trouble) => ({ verb, trouble })),
   );
 
-  it.each(cases)("P3 $verb sends the same request again after $trouble", async ({ verb, trouble }) => {
+  it.each(cases)("P3 $verb resends the same request and succeeds after $trouble", async ({ verb, trouble }) => {
     const name = fixture.name();
     const { reason, ...fault } = troubles[trouble] as FetchFault & { reason: string };
     // Only hangs get a short timeout, because responses can be slow on a busy machine.

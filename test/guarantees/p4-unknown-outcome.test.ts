@@ -10,16 +10,16 @@ import { STALL_MS } from "../support/stall-tolerance.ts";
 const TTL_MS = 60_000;
 const ALWAYS = Number.POSITIVE_INFINITY;
 
-onEveryEngine("P4 an unknown outcome", (fixture) => {
+onEveryEngine("P4 acquire requests with an unknown outcome", (fixture) => {
   const isFree = (name: string) => eventually(async () => (await readState(fixture, name)).held, false);
   const isHeld = (name: string) => eventually(async () => (await readState(fixture, name)).held, true);
   const count = ({ events }: Client, wanted: string) => events.filter(({ type }) => type === wanted).length;
 
   it.each([
-    ["what was executed is never answered", true],
-    ["nothing arrives", false],
+    ["the server executes requests but never replies", true],
+    ["requests never reach the server", false],
   ])(
-    "P4 acquire rejects with unavailable after its last try, and its grant is released (%s)",
+    'P4 acquire rejects with "unavailable" after its last retry and leaves the lock free if %s',
     async (_, afterExecuting) => {
       const name = fixture.name();
       const [WAIT_MS, TRY_MS] = [1000, 200];
@@ -45,7 +45,7 @@ onEveryEngine("P4 an unknown outcome", (fixture) => {
     },
   );
 
-  it("P4 a single request without an answer is cancelled at once", async () => {
+  it("P4 with maxRequests: 2, acquire uses its second request to cancel an unanswered first one", async () => {
     const name = fixture.name();
     const { locks, network } = await fixture.warmClient({ timeoutMs: 200 });
     fixture.gateway.faults.inject({ action: "hang", afterExecuting: true, when: about(name) });
@@ -56,12 +56,12 @@ onEveryEngine("P4 an unknown outcome", (fixture) => {
   });
 
   it.each([
-    ["an error", new Error("the user left")],
-    ["anything", { because: "the user left" }],
-    ["an error of ours", new HoldfastError("invalid-argument", "of the caller's")],
-    ["another lease's loss", new LockLostError("outer", 1, "expired")],
+    ["an Error", new Error("the user left")],
+    ["a plain object", { because: "the user left" }],
+    ["a HoldfastError", new HoldfastError("invalid-argument", "of the caller's")],
+    ["another lease's LockLostError", new LockLostError("outer", 1, "expired")],
   ])(
-    "P4 an abort rejects with the signal's own reason, and the grant is released (%s)",
+    "P4 an aborted acquire rejects with the signal's reason (%s) and releases the granted lock",
     async (_, reason) => {
       const name = fixture.name();
       const { locks, network } = await fixture.warmClient();
@@ -76,7 +76,7 @@ onEveryEngine("P4 an unknown outcome", (fixture) => {
     },
   );
 
-  it("P4 an abort ends a tryAcquire and a wait in the same way", async () => {
+  it("P4 aborting rejects both a pending tryAcquire and a waiting acquire with the signal's reason", async () => {
     const name = fixture.name();
     const { locks, network } = await fixture.warmClient();
     const holder = await fixture.client().locks.acquire(name, { ttlMs: TTL_MS });
@@ -96,7 +96,7 @@ onEveryEngine("P4 an unknown outcome", (fixture) => {
     await isFree(name);
   });
 
-  it("P4 waitUntil receives the cleanup", async () => {
+  it("P4 a failed acquire passes waitUntil the background cleanup that releases the lock", async () => {
     const name = fixture.name();
     const kept: Promise<unknown>[] = [];
     const { locks, network } = await fixture.warmClient({
@@ -114,7 +114,7 @@ onEveryEngine("P4 an unknown outcome", (fixture) => {
     expect((await readState(fixture, name)).held).toBe(false);
   });
 
-  it("P4 a waitUntil that throws does not change the outcome", async () => {
+  it("P4 acquire and its cleanup are unaffected if waitUntil throws", async () => {
     const name = fixture.name();
     const { locks, network } = await fixture.warmClient({
       timeoutMs: 100,

@@ -3,10 +3,10 @@ import { manualClock } from "../../packages/dev/testing/index.ts";
 import { LockLostError } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 
-onEveryEngine("P5 a lease that was lost in an `await using` block", (f) => {
+onEveryEngine("P5 losing a lease inside an `await using` block", (f) => {
   const errorOf = (block: () => Promise<unknown>) => block().catch((error) => error);
 
-  it("is an error if the block did not notice", async () => {
+  it("throws LockLostError at the end of the block if the lease expired unnoticed", async () => {
     const name = f.name();
     const clock = manualClock();
     const { locks } = f.client({ clock });
@@ -19,7 +19,7 @@ onEveryEngine("P5 a lease that was lost in an `await using` block", (f) => {
     expect(error).toMatchObject({ lock: name, reason: "expired" });
   });
 
-  it("is an error if only the server knows it", async () => {
+  it('throws a "lost" error at the end of the block if another client stole the lock', async () => {
     const name = f.name();
     const { locks } = f.client();
     const error = await errorOf(async () => {
@@ -29,7 +29,7 @@ onEveryEngine("P5 a lease that was lost in an `await using` block", (f) => {
     expect(error).toMatchObject({ code: "lost", lock: name, reason: "taken" });
   });
 
-  it("is an error in nested blocks, but only once", async () => {
+  it('throws a single "lost" error if a lease and a lease nested within it expire', async () => {
     const name = f.name();
     const { locks } = f.client();
     const error = await errorOf(async () => {
@@ -40,7 +40,7 @@ onEveryEngine("P5 a lease that was lost in an `await using` block", (f) => {
     expect(error).toMatchObject({ code: "lost", reason: "expired" });
   });
 
-  it("does not replace the error of work that has noticed", async () => {
+  it("preserves the error that the block throws in response to lease.signal aborting", async () => {
     const { locks } = f.client();
     const noticed = new Error("stopped in time");
     const ends: ((signal: AbortSignal) => unknown)[] = [
@@ -59,7 +59,7 @@ onEveryEngine("P5 a lease that was lost in an `await using` block", (f) => {
     }
   });
 
-  it("is no error after release(), which has returned it, nor from request()", async () => {
+  it('does not throw if release() already returned "lost", or if the lock is held through request()', async () => {
     const { locks } = f.client();
     const name = f.name();
     const steal = () => f.client().locks.forceRelease(name);
@@ -72,7 +72,7 @@ onEveryEngine("P5 a lease that was lost in an `await using` block", (f) => {
     expect(await locks.request(name, steal)).toBe(true);
   });
 
-  it("is no error if the store does not say how the lease ended", async () => {
+  it("does not throw if the release request gets no reply", async () => {
     const { locks, network } = await f.warmClient();
     const work = vi.fn(async () => "result");
     const block = async () => {

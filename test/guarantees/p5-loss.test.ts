@@ -23,12 +23,12 @@ async function atOnce<T>(promise: Promise<T>): Promise<T | "still pending"> {
   return Promise.race([promise, turns]);
 }
 
-onEveryEngine("P5 a loss is reported in time", (fixture) => {
+onEveryEngine("P5 reporting a lost lease", (fixture) => {
   it.each([
-    ["without renewal", false],
-    ["while renewal hangs", true],
-    ["while renewal up to a limit hangs", { maxHoldMs: 60_000 }],
-  ])("P5 the signal aborts before the true expiry if the server stops answering (%s)", async (_, renew) => {
+    ["renewal off", false],
+    ["renewal on", true],
+    ["renewal on, with maxHoldMs", { maxHoldMs: 60_000 }],
+  ])("P5 lease.signal aborts before the lease expires on the server if the server stops responding (%s)", async (_, renew) => {
     const name = fixture.name();
     const { locks, events, network } = await fixture.warmClient();
     const lease = await locks.acquire(name, { ttlMs: 1000, renew });
@@ -48,7 +48,7 @@ onEveryEngine("P5 a loss is reported in time", (fixture) => {
   });
 
   it.each(["freeze", "jumpWall"] as const)(
-    "P5 a process that was frozen and checks nothing is notified within a second after it resumes (%s)",
+    "P5 lease.signal aborts within a second of resuming if the process was suspended past the TTL (%s)",
     async (suspend) => {
       const clock = manualClock();
       const { locks, network } = await fixture.warmClient({ clock });
@@ -64,7 +64,7 @@ onEveryEngine("P5 a loss is reported in time", (fixture) => {
 
   const takers: [string, (name: string) => Promise<unknown>][] = [
     ["is force-released", (name) => fixture.client().locks.forceRelease(name)],
-    ["is lost by the store", (name) => fixture.gateway.command("DEL", recordKey(name))],
+    ["is deleted from the store", (name) => fixture.gateway.command("DEL", recordKey(name))],
   ];
   it.each(takers)("P5 a holder whose lease %s is notified by its next renewal", async (_, take) => {
     const clock = manualClock();
@@ -82,7 +82,7 @@ onEveryEngine("P5 a loss is reported in time", (fixture) => {
     expect(events.filter(({ type }) => type === "lost")).toMatchObject([{ name, reason: "taken" }]);
   });
 
-  it('P5 release after the expiry returns "expired" at once, even if the server does not answer', async () => {
+  it('P5 release returns "expired" immediately for an expired lease, even if the server is unresponsive', async () => {
     const clock = manualClock();
     const { locks, events, network } = await fixture.warmClient({ clock });
     const lease = await locks.acquire(fixture.name(), { ttlMs: 10_000 });
@@ -94,7 +94,7 @@ onEveryEngine("P5 a loss is reported in time", (fixture) => {
   });
 
   it.each([30, 15, 5])(
-    "P5 release %i ms before the expiry gets its answer, even if that takes 20 ms",
+    "P5 release resolves if it's called %i ms before the lease expires and the reply takes 20 ms",
     async (leftMs) => {
       const clock = manualClock();
       const { locks } = await fixture.warmClient({
@@ -114,14 +114,14 @@ onEveryEngine("P5 a loss is reported in time", (fixture) => {
 
   const own = new Error("own");
   it.each<[what: string, work: (loss: LockLostError) => unknown, outcome: object]>([
-    ["resolves with the result of work that continues", () => 42, { value: 42 }],
+    ["resolves with the callback's result", () => 42, { value: 42 }],
     [
-      "rejects with the loss if the work rejects with a copy of it, like fetch in workerd",
+      "rejects with LockLostError when the callback throws a copy of that error, as workerd's fetch does",
       ({ name, message, code }) => Promise.reject(Object.assign(new Error(message), { name, code })),
       { reason: expect.any(LockLostError) },
     ],
-    ["rejects with any other error of the work", () => Promise.reject(own), { reason: own }],
-  ])("P5 request whose lease is lost %s", async (_, work, outcome) => {
+    ["rejects with the callback's own unrelated error", () => Promise.reject(own), { reason: own }],
+  ])("P5 after the lease is lost, request() %s", async (_, work, outcome) => {
     const clock = manualClock();
     const { locks, events, network } = await fixture.warmClient({ clock });
     const request = locks.request(fixture.name(), { ttlMs: 10_000 }, async ({ signal }) => {

@@ -13,8 +13,8 @@ const renewed = (client: Client, times: number) =>
   vi.waitFor(() => expect(extensions(client).length).toBeGreaterThanOrEqual(times), PATIENCE);
 const ended = (signal: AbortSignal) => eventually(() => signal.aborted, true);
 
-onEveryEngine("P8 renewal", (f) => {
-  it("is the default of request(), and ends when its function settles", async () => {
+onEveryEngine("P8 automatic lease renewal", (f) => {
+  it("is on by default in request() and stops when the callback settles", async () => {
     const name = f.name();
     const clock = countingClock();
     const client = f.client({ clock });
@@ -23,7 +23,7 @@ onEveryEngine("P8 renewal", (f) => {
     expect((await f.client().locks.inspect(name)).held).toBe(false);
   });
 
-  it("uses a timer for each lease and each renewal, and none after they are released", async () => {
+  it("uses one timer per lease plus one per renewing lease, and clears them all on release", async () => {
     const clock = countingClock();
     const client = f.client({ clock });
     const take = (renew: boolean) => client.locks.acquire(f.name(), { ttlMs: 60_000, renew });
@@ -36,7 +36,7 @@ onEveryEngine("P8 renewal", (f) => {
     expect(clock.pending).toBe(0);
   });
 
-  it("stops at maxHoldMs: the signal aborts with max-hold, and the next waiter gets the name", async () => {
+  it('stops at maxHoldMs, aborts lease.signal with "max-hold", and lets another client acquire the lock', async () => {
     const name = f.name();
     const clock = countingClock();
     const client = f.client({ clock });
@@ -60,7 +60,7 @@ onEveryEngine("P8 renewal", (f) => {
     await eventually(() => clock.pending, 0);
   });
 
-  it("stops at maxHoldMs even if the last renewal is answered only at its second try", async () => {
+  it("stops at maxHoldMs even if the last renewal has to be retried", async () => {
     const maxHoldMs = 3000;
     const client = f.client({ timeoutMs: 1000 });
     const lease = await client.locks.acquire(f.name(), { ttlMs: 2400, renew: { maxHoldMs } });
@@ -82,12 +82,12 @@ async function settled(work: Promise<unknown> | undefined): Promise<boolean> {
   return (await Promise.race([work, Promise.resolve(pending)])) !== pending;
 }
 
-onEveryEngine("P8 the background work of a renewal", (f) => {
+onEveryEngine("P8 lease renewal with waitUntil", (f) => {
   it.each<[string, (lease: Lease) => unknown]>([
     ["is released", (lease) => lease.release()],
-    ["is taken", ({ name }) => f.client().locks.forceRelease(name)],
-    ["has reached maxHoldMs", () => {}],
-  ])("is passed to waitUntil, and settles when the lease %s", async (_, end) => {
+    ["is force-released", ({ name }) => f.client().locks.forceRelease(name)],
+    ["reaches maxHoldMs", () => {}],
+  ])("passes waitUntil a promise that resolves when the lease %s", async (_, end) => {
     const work: Promise<unknown>[] = [];
     const client = f.client({ waitUntil: (promise) => void work.push(promise) });
     const lease = await client.locks.acquire(f.name(), { ttlMs: TTL_MS, renew: { maxHoldMs: 3000 } });
@@ -98,7 +98,7 @@ onEveryEngine("P8 the background work of a renewal", (f) => {
     expect(lease.remainingMs()).toBe(0);
   });
 
-  it("does not exist for a lease that is not renewed", async () => {
+  it("doesn't call waitUntil for a lease without renewal", async () => {
     const waitUntil = vi.fn();
     const lease = await f.client({ waitUntil }).locks.acquire(f.name());
     await lease.release();

@@ -5,19 +5,19 @@ import { recordKey } from "../support/server-state.ts";
 
 const HOUR_MS = 3_600_000;
 
-onEveryEngine("no key expires before what depends on it", (f) => {
+onEveryEngine("TTLs of a lock's Redis keys", (f) => {
   const ttlOf = async (name: string, suffix = "") =>
     Number(await f.gateway.command("PTTL", recordKey(name) + suffix));
   const pool = (name: string, permits: number) => f.client().locks.semaphore(name, { permits });
   const times = <T>(count: number, item: T) => Array.from({ length: count }, () => item);
 
-  it("the record outlives a lock-delay, although no script notices the expiry", async () => {
+  it("the lock record's TTL covers the lease plus lockDelayMs from the time it's acquired", async () => {
     const name = f.name();
     await f.client().locks.acquire(name, { ttlMs: 1000, lockDelayMs: HOUR_MS });
     expect(await ttlOf(name)).toBeGreaterThan(HOUR_MS + 1000);
   });
 
-  it("all keys outlive the lock-delay of a holder that has left the record", async () => {
+  it("a semaphore's keys outlive the lockDelayMs of a holder that no longer fits in the lock record", async () => {
     const name = f.name();
     await pool(name, 12).acquire({ lockDelayMs: HOUR_MS });
     for (const semaphore of times(9, pool(name, 12))) await semaphore.acquire();
@@ -25,7 +25,7 @@ onEveryEngine("no key expires before what depends on it", (f) => {
       expect(await ttlOf(name, suffix), suffix).toBeGreaterThan(HOUR_MS);
   });
 
-  it("the keys of many holders live as long as the record, when one holder extends it", async () => {
+  it("extending one lease also extends the TTL of a semaphore's :holders and :expiries keys", async () => {
     const name = f.name();
     for (const semaphore of times(10, pool(name, 12))) await semaphore.acquire();
     await (await pool(name, 12).acquire()).extend(HOUR_MS);
@@ -33,7 +33,7 @@ onEveryEngine("no key expires before what depends on it", (f) => {
       expect(await ttlOf(name, suffix), suffix).toBeGreaterThan(HOUR_MS);
   });
 
-  it("the queue lives as long as the record, behind many holders with long leases", async () => {
+  it("a semaphore's :queue key outlives the long leases of its many holders", async () => {
     const name = f.name();
     for (const semaphore of times(9, pool(name, 9))) await semaphore.acquire({ ttlMs: HOUR_MS });
     const stop = new AbortController();
@@ -46,7 +46,7 @@ onEveryEngine("no key expires before what depends on it", (f) => {
     stop.abort();
   });
 
-  it("permits are free again if the keys of their holders are lost, as with earlier versions", async () => {
+  it("a semaphore's permits become free again even if its :holders and :expiries keys are deleted", async () => {
     const name = f.name();
     for (const semaphore of times(10, pool(name, 12))) await semaphore.acquire({ ttlMs: 500 });
     await f.gateway.command("DEL", `${recordKey(name)}:holders`, `${recordKey(name)}:expiries`);

@@ -14,7 +14,7 @@ const QUEUE_MEMORY_MS = 250_000;
 
 let namespaces = 0;
 
-onEveryEngine("P9 nothing leaks", (f) => {
+onEveryEngine("P9 resource leaks", (f) => {
   const keys = async (namespace: string) => (await f.gateway.command("KEYS", `${namespace}:*`)) as string[];
   const memory = async (namespace: string) => {
     const sizes = (await keys(namespace)).map((key) =>
@@ -34,7 +34,7 @@ onEveryEngine("P9 nothing leaks", (f) => {
     }
   };
 
-  it("a name takes no more room after a thousand leases than after a hundred", async () => {
+  it("a lock uses at most 10% more Redis memory after 1,000 leases than after 100", async () => {
     const namespace = `leaks-${++namespaces}`;
     const { locks } = f.client({ namespace });
     const name = f.name();
@@ -54,7 +54,7 @@ onEveryEngine("P9 nothing leaks", (f) => {
     await expectLifetimes(namespace, 60_000 + MEMORY_MS);
   });
 
-  it("many waiters that give up leave a name as small as it was, and no key without a TTL", async () => {
+  it("50 waiters that time out leave less than 12 KiB in Redis and no key without a TTL", async () => {
     const namespace = `leaks-${++namespaces}`;
     const name = f.name();
     const { locks } = f.client({ namespace });
@@ -70,7 +70,7 @@ onEveryEngine("P9 nothing leaks", (f) => {
     await expectLifetimes(namespace, QUEUE_MEMORY_MS);
   });
 
-  it("acquires and waits with one signal add one listener to it, and leave none and no timer, whatever their outcome", async () => {
+  it("acquire calls that share a signal add one listener to it and leave no listeners or timers behind", async () => {
     const clock = countingClock();
     const { locks } = f.client({ clock });
     const name = f.name();
@@ -97,7 +97,7 @@ onEveryEngine("P9 nothing leaks", (f) => {
     await eventually(() => clock.pending, 0);
   });
 
-  it("every lease removes its timers, however it ends", async () => {
+  it("a lease clears its timers when it expires, is released, or is force-released", async () => {
     const clock = countingClock();
     const { locks } = f.client({ clock });
     const forced = f.name();

@@ -6,7 +6,7 @@ import { ENTRIES, fileOf } from "../../scripts/package/entries.ts";
 
 const DIST = join(import.meta.dirname, "../../dist");
 
-it("the package's types mention no generic Uint8Array, which TypeScript has only since 5.7", () => {
+it("the type declarations don't use generic Uint8Array, which requires TypeScript 5.7", () => {
   const files = globSync(["*.d.ts", "types/*.d.ts"], { cwd: DIST });
   expect(files).toContain("index.d.ts");
   expect(files.filter((file) => readFileSync(join(DIST, file), "utf8").includes("Uint8Array<"))).toEqual([]);
@@ -24,7 +24,7 @@ function librariesOf(file: string, seen = new Set<string>()): string[] {
   );
 }
 
-it("the types of an entry need only libraries that its users install", () => {
+it("each entry point's type declarations import only libraries that its users already install", () => {
   const needed = Object.keys(ENTRIES)
     .map(
       (subpath) =>

@@ -24,7 +24,7 @@ function completionsOf(entry: string): ts.CompletionEntry[] {
 it.each([
   ["holdfast", "createLocks", ["withRetries", "KEY_LOCKING", "within"]],
   ["holdfast/commands", "listLocks", ["survey", "checkFlag", "sleep"]],
-])("an editor offers the old names of %s last, and marks them", (entry, current, old) => {
+])("editor completions for %s mark deprecated exports and sort them after current ones", (entry, current, old) => {
   const offered = new Map(completionsOf(entry).map((completion) => [completion.name, completion]));
   const { sortText = "", kindModifiers } = offered.get(current) ?? {};
   expect(kindModifiers).not.toContain("deprecated");

@@ -6,7 +6,7 @@ import { codeProblems, packageProblems } from "../../scripts/check-edge-safe.ts"
 
 // `npm run check:edge` checks the package itself.
 
-describe("the check of what runs at the edge finds", () => {
+describe("the edge runtime compatibility check", () => {
   const folders: string[] = [];
   afterEach(() => {
     for (const folder of folders.splice(0)) rmSync(folder, { recursive: true });
@@ -24,7 +24,7 @@ describe("the check of what runs at the edge finds", () => {
     return [...problems, ...(await codeProblems([join(folder, "dist/index.js")]))];
   }
 
-  it("nothing in harmless code that only looks the part", async () => {
+  it("accepts code that mentions Node.js globals only in comments, strings, and local names", async () => {
     const code = `
       /** Not process.env, not Buffer. */
       import { helper } from "declared/sub";
@@ -36,30 +36,30 @@ describe("the check of what runs at the edge finds", () => {
 
   it.each([
     [
-      "Node's modules",
+      "an import of a node: module",
       `import { readFile } from "node:fs/promises"; export { readFile };`,
       "node:fs/promises",
     ],
-    ["their old names", `export const later = () => import("crypto");`, "crypto"],
-    ["modules that are not declared", `export { Hono } from "hono/tiny";`, "imports hono/tiny"],
-    ["process", `export const isTest = () => process.env.NODE_ENV === "test";`, "uses process"],
-    ["process behind globalThis", `export const env = () => globalThis.process?.env;`, "uses process"],
+    ["an import of a Node.js module without the node: prefix", `export const later = () => import("crypto");`, "crypto"],
+    ["an import of an undeclared dependency", `export { Hono } from "hono/tiny";`, "imports hono/tiny"],
+    ["use of process", `export const isTest = () => process.env.NODE_ENV === "test";`, "uses process"],
+    ["use of globalThis.process", `export const env = () => globalThis.process?.env;`, "uses process"],
     [
-      "Buffer",
+      "use of Buffer",
       `export const bytes = (s) => typeof Buffer === "undefined" ? s : Buffer.from(s);`,
       "uses Buffer",
     ],
-    ["__dirname", `export const here = () => __dirname;`, "uses __dirname"],
-    ["require", `export const load = () => require("x");`, "uses require"],
-    ["eval", `export const run = (code) => eval(code);`, "uses eval"],
+    ["use of __dirname", `export const here = () => __dirname;`, "uses __dirname"],
+    ["use of require", `export const load = () => require("x");`, "uses require"],
+    ["use of eval", `export const run = (code) => eval(code);`, "uses eval"],
     ["a timer started on import", `setInterval(() => {}, 1000); export const a = 1;`, "runs code on import"],
-    ["chance taken on import", `export const id = crypto.randomUUID();`, "runs code on import"],
-    ["a changed global", `Array.prototype.last = function () {}; export const a = 1;`, "runs code on import"],
-  ])("%s", async (_what, code, problem) => {
+    ["a random value generated on import", `export const id = crypto.randomUUID();`, "runs code on import"],
+    ["a global modified on import", `Array.prototype.last = function () {}; export const a = 1;`, "runs code on import"],
+  ])("reports %s", async (_what, code, problem) => {
     expect((await problemsOf(code)).join("\n")).toContain(problem);
   });
 
-  it("a manifest that says too little, or too much", async () => {
+  it('reports a package.json that has dependencies or lacks "sideEffects": false', async () => {
     const code = "export const a = 1;";
     expect(await problemsOf(code, { sideEffects: true })).toEqual([
       'package.json does not set "sideEffects": false',
@@ -69,7 +69,7 @@ describe("the check of what runs at the edge finds", () => {
     ]);
   });
 
-  it("a package that is not built", async () => {
+  it("reports a package whose exported file hasn't been built", async () => {
     const missing = { ".": "./dist/other.js" };
     expect((await problemsOf("", { exports: missing })).join()).toContain("is not built");
   });

@@ -36,11 +36,11 @@ beforeAll(async () => {
   bundled = new Map(folders.flat().map((folder) => [titleOf(folder), folder]));
 });
 
-it("the notices list exactly the libraries that the bundles contain, with their versions", () => {
+it("LICENCES.txt lists exactly the bundled libraries and their versions", () => {
   expect(list.split("\n").slice(2)).toEqual([...bundled.keys()].sort());
 });
 
-it("the notices have the whole licence of each, or the address of a library that has no such file", () => {
+it("LICENCES.txt includes each library's full license text, or a URL if it has no license file", () => {
   for (const [title, folder] of bundled) {
     const [file] = readdirSync(folder).filter((name) => /^(?:licen[cs]e|copying)/i.test(name));
     const expected = file ? readFileSync(join(folder, file), "utf8").trim() : "https://";
@@ -49,7 +49,7 @@ it("the notices have the whole licence of each, or the address of a library that
   }
 });
 
-it("the package has no bundle besides those that this test knows", async () => {
+it("every script in dist is reachable from an entry point that the license check covers", async () => {
   const modules = [...Object.keys(ENTRIES).map(fileOf), ...Object.keys({ ...PROGRAMS, ...STANDALONE })];
   const commonJs = Object.keys(ENTRIES).filter((subpath) => !ESM_ONLY.has(subpath));
   const chunks = await bundle({

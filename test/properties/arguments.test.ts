@@ -10,7 +10,7 @@ import { callResult, type RefusingClient, refusing } from "./methods.ts";
 const bad = (value: unknown) => value as never;
 const PLAIN = /^[A-Za-z0-9_.:-]{8,128}$/;
 
-describe("P12 arguments", () => {
+describe("P12 argument validation", () => {
   interface Argument extends Limit {
     readonly call: (client: RefusingClient, value: unknown) => Promise<unknown>;
   }
@@ -72,7 +72,7 @@ describe("P12 arguments", () => {
   };
 
   it.each(Object.entries(args))(
-    "%s accepts exactly the documented values. Any other is invalid-argument, and sends nothing",
+    "%s accepts the documented values and rejects others with invalid-argument before sending a request",
     async (_, { values, good, call }) => {
       const client = refusing();
       await fc.assert(
@@ -101,7 +101,7 @@ describe("P12 arguments", () => {
       value === undefined || (Array.isArray(value) && value.length === 1 && [...value].every(isWhole)),
   };
 
-  it("adopt() accepts JSON that is valid in every field, and nothing else", async () => {
+  it("adopt() accepts a serialized lease only if every field is valid", async () => {
     const client = refusing();
     const value = fc.oneof(
       whole(0, 86_400_000).values,
@@ -128,7 +128,7 @@ describe("P12 arguments", () => {
     );
   });
 
-  it("adopt() refuses anything that is not the JSON of a lease", async () => {
+  it("adopt() throws invalid-argument for any value that isn't a serialized lease", async () => {
     const clock = manualClock();
     const locks = createLocks({ store: { run: () => expect.fail("sent") }, clock });
     fc.assert(

@@ -130,9 +130,9 @@ const makers: Record<string, Maker> = {
   },
 };
 
-describe("P12 constructors", () => {
+describe("P12 constructor option validation", () => {
   it.each(Object.entries(makers))(
-    "%s accepts exactly the documented values. Any other is invalid-argument",
+    "%s accepts the documented options and throws invalid-argument for any others",
     (_, { takes, needs, make }) => {
       const seen = { true: 0, false: 0 };
       fc.assert(

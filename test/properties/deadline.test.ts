@@ -27,7 +27,7 @@ function setUp(seed: number, network: Network) {
   return { clock, database, locks: createLocks({ store: slowStore(clock, database, network), clock }) };
 }
 
-describe("a call on a free lock", () => {
+describe("acquire and acquireAll on a free lock", () => {
   /** The type of outage may vary between requests. */
   const kinds = fc.array(fc.constantFrom(...OUTAGES), { minLength: 1, maxLength: 3 });
 
@@ -43,7 +43,7 @@ describe("a call on a free lock", () => {
     return made;
   }
 
-  it("outlasts every outage that ends before its wait does", async () => {
+  it("succeed if an outage ends before waitMs elapses", async () => {
     const scenes = fc.record({ seed, call: calls, waitMs: waits, roundTripMs: roundTrips(500), kinds });
     const spare = fc.oneof(between(0, 600), between(0, 20_000));
     await fc.assert(
@@ -55,7 +55,7 @@ describe("a call on a free lock", () => {
     );
   });
 
-  it("gives up after its wait, and at most half a second after its wait or five seconds", async () => {
+  it("fail in a permanent outage after at least waitMs and at most max(waitMs, 5 s) + 0.5 s", async () => {
     const scenes = fc.record({ seed, call: calls, waitMs: waits, roundTripMs: roundTrips(500), kinds });
     await fc.assert(
       fc.asyncProperty(scenes, async ({ seed, call, waitMs, roundTripMs, kinds }) => {
@@ -69,7 +69,7 @@ describe("a call on a free lock", () => {
     );
   });
 
-  it("succeeds with any wait if it succeeds without one", async () => {
+  it("succeed with any waitMs on a slow network if they succeed with waitMs: 0", async () => {
     await fc.assert(
       fc.asyncProperty(seed, calls, waits, roundTrips(4000), async (seed, call, waitMs, roundTripMs) => {
         const outcomeWith = async (waitMs: number) => {
@@ -83,7 +83,7 @@ describe("a call on a free lock", () => {
     );
   });
 
-  it("does not blame the database for a thread that was blocked", async () => {
+  it("succeed even if the event loop is blocked for up to 20 seconds during the call", async () => {
     const scenes = fc.record({
       seed,
       call: calls,
@@ -102,7 +102,7 @@ describe("a call on a free lock", () => {
   });
 });
 
-it("an extension outlasts every outage that ends a second before its lease does", async () => {
+it("extend succeeds if an outage ends at least a second before the lease expires", async () => {
   const scenes = fc.record({
     seed,
     ttlMs: between(2500, TTL_MS),
@@ -128,8 +128,8 @@ it("an extension outlasts every outage that ends a second before its lease does"
 
 it.each<[string, (locks: Locks, options: AcquireOptions) => Promise<unknown>]>([
   ["acquireAll", (locks, options) => locks.acquireAll(["a", "b"], options)],
-  ["a named attempt", (locks, options) => locks.acquire("a", { ...options, attemptId: "attempt-1" })],
-])("%s with maxRequests has a last try, too", async (_, call) => {
+  ["acquire with an attemptId", (locks, options) => locks.acquire("a", { ...options, attemptId: "attempt-1" })],
+])("%s gets a lock that's released during the wait, even with maxRequests: 2", async (_, call) => {
   const { clock, database, locks } = setUp(1, { roundTripMs: 40 });
   const lease = await createLocks({ store: database, clock }).acquire("a");
   clock.setTimeout(() => void lease.release(), 1000);
@@ -137,7 +137,7 @@ it.each<[string, (locks: Locks, options: AcquireOptions) => Promise<unknown>]>([
   expect((await outcomeOf(clock, waiting, 6000)).outcome).toBe("ok");
 });
 
-it("a wait with maxRequests gets a lock that is free four round trips before its end, and ends in time", async () => {
+it("acquire with maxRequests gets the lock in time if it's free four round trips before waitMs elapses", async () => {
   const scenes = fc.record({
     seed,
     maxRequests: fc.oneof(between(2, 4), between(2, 40)),
@@ -170,7 +170,7 @@ it("a wait with maxRequests gets a lock that is free four round trips before its
   );
 });
 
-it("a wait whose stream has gone silent gets a lock that is free four round trips before its end", async () => {
+it("acquire gets a lock that's free four round trips before waitMs elapses, even if no notification arrives", async () => {
   const scenes = fc.record({
     seed,
     waitMs: fc.oneof(between(1000, 6000), between(1000, 20_000)),

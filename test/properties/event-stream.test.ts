@@ -6,7 +6,7 @@ import { SECRET } from "./arbitraries.ts";
 import { cut, cuts, type Ending, expectStable, settled, streamOf } from "./check-results.ts";
 import { watchedClock } from "./clocks.ts";
 
-describe("event streams", () => {
+describe("server-sent event streams", () => {
   const CHANNEL = "holdfast:wake:abc";
   const encoder = new TextEncoder();
   /** Any single-line string. */
@@ -56,7 +56,7 @@ describe("event streams", () => {
     return lines.filter((line) => line.startsWith("data: ")).map((line) => line.slice(6).replace(/\r$/, ""));
   }
 
-  it("of any bytes are read to their end", async () => {
+  it("readEventStream emits every complete data line, for any bytes and chunk boundaries", async () => {
     await fc.assert(
       fc.asyncProperty(garbage, cuts, async (bytes, cuts) => {
         const heard: string[] = [];
@@ -71,7 +71,7 @@ describe("event streams", () => {
     );
   });
 
-  it("a subscription opens with its own confirmation, receives only its own channel, and ends with the stream", async () => {
+  it("subscribe resolves only once confirmed, delivers only its channel's messages, and closes with the stream", async () => {
     let made = 0;
     const answers = fc.record({
       status: fc.constantFrom(200, 200, 200, 200, 400, 401, 404, 500),
@@ -121,7 +121,7 @@ describe("event streams", () => {
     expect(made).toBeGreaterThan(50);
   });
 
-  it("with an endless line are closed", async () => {
+  it("subscribe rejects with a HoldfastError if the stream sends a line that never ends", async () => {
     const clock = watchedClock();
     const endless = () =>
       new ReadableStream<Uint8Array>({

@@ -7,8 +7,8 @@ import { clientOf, TTL_MS } from "./calls.ts";
 import { expectStable, settled } from "./check-results.ts";
 import { watchedClock } from "./clocks.ts";
 
-describe("P1 replies that make no sense", () => {
-  it("a grant with any possible numbers is not trusted for longer than it says, or than was requested", async () => {
+describe("P1 implausible server replies", () => {
+  it("remainingMs() stays below both the granted and the requested TTL, for any numbers in the reply", async () => {
     const whole = fc.oneof(fc.nat({ max: 1000 }), fc.nat({ max: Number.MAX_SAFE_INTEGER - 1 }));
     const remaining = fc.oneof(
       fc.nat({ max: 100 }),
@@ -40,7 +40,7 @@ describe("P1 replies that make no sense", () => {
   });
 
   it.each(["acquire", "request", "campaign", "acquireAll"])(
-    "%s: if the server reports every attempt as ended, it gets at most 20 requests per second",
+    '%s sends fewer than 400 requests in 9 seconds if the server replies "ended" to every attempt',
     async (name) => {
       const clock = watchedClock();
       const network = faultyFetch(async () => new Response('{"result":["ended"]}'));
@@ -62,8 +62,8 @@ describe("P1 replies that make no sense", () => {
   );
 });
 
-onEveryEngine("P4 a damaged grant", (f) => {
-  it("is no grant, whichever part is missing, and the name is released", async () => {
+onEveryEngine("P4 a corrupted reply to a successful acquire", (f) => {
+  it("tryAcquire rejects and releases the lock if any field of the reply is null", async () => {
     let parts = 1;
     for (let part = 0; part < parts; part++) {
       let done = false;

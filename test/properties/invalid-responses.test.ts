@@ -61,13 +61,13 @@ async function errorOf(call: string, fetch: NonNullable<RestStoreOptions["fetch"
   return expectStable(outcome.error);
 }
 
-describe("P4, P10 responses that are not from a Redis REST server", () => {
-  it.each(Object.keys(calls))("%s: results that its script cannot return are unavailable", async (call) => {
+describe("P4, P10 invalid responses from the Redis REST endpoint", () => {
+  it.each(Object.keys(calls))('%s rejects with "unavailable" if the result is one its Lua script cannot return', async (call) => {
     for (const result of [null, -1, 0.5, 2 ** 53, {}, [null], ["held", -1]])
       expect((await errorOf(call, async () => Response.json({ result }))).code).toBe("unavailable");
   });
 
-  it("are reported by their status, whatever their body and type", async () => {
+  it("the error code depends only on the HTTP status, not on the body or content type", async () => {
     await fc.assert(
       fc.asyncProperty(someCall, statuses, types, bodies, async (call, status, type, body) => {
         fc.pre(status !== 200 || body !== GRANT);
@@ -81,7 +81,7 @@ describe("P4, P10 responses that are not from a Redis REST server", () => {
     );
   });
 
-  it("with an error in the body are refused or unavailable, whatever their status, and the error is not shown", async () => {
+  it("an error in the body makes the call reject without exposing the error text, for any status", async () => {
     const words = fc.constantFrom(
       "ERR",
       "OOM",
@@ -113,7 +113,7 @@ describe("P4, P10 responses that are not from a Redis REST server", () => {
     );
   });
 
-  it("with Retry-After cause a pause of limited length, and no invalid timer", async () => {
+  it('a 429 or 503 with any Retry-After value ends in "unavailable" and sets no invalid timer', async () => {
     const header = fc.oneof(
       fc.stringMatching(/^\d{1,30}$/),
       fc.stringMatching(/^[ -~]{1,30}$/),
@@ -132,7 +132,7 @@ describe("P4, P10 responses that are not from a Redis REST server", () => {
     );
   });
 
-  it("and what fetch throws or returns instead of a response is unavailable, and its content is not shown", async () => {
+  it('calls reject with "unavailable" and expose no secrets if fetch throws or returns a non-Response', async () => {
     const reason = fc.oneof(
       anything,
       fc.constantFrom(
@@ -155,7 +155,7 @@ describe("P4, P10 responses that are not from a Redis REST server", () => {
     );
   });
 
-  it("whose body ends too early are unavailable", async () => {
+  it('calls reject with "unavailable" if the response body is cut off', async () => {
     const chunks = fc.array(fc.uint8Array({ maxLength: 20 }), { maxLength: 5 });
     await fc.assert(
       fc.asyncProperty(someCall, chunks, async (call, chunks) => {

@@ -73,8 +73,8 @@ const pairs: fc.Arbitrary<Pair> = fc.oneof(
 
 const slots = (keys: Iterable<string>) => new Set([...keys].map((key) => slotOf(bytesOf(key))));
 
-describe("P11 names and keys", () => {
-  it("a simple name is readable in its key, and any name can be read from it", () => {
+describe("P11 lock names and Redis keys", () => {
+  it("a simple name appears unescaped in its key, and parseName recovers any name from its key", () => {
     expect(buildKeys("app", "invoice:42/émile-🔒")[0]).toBe("app:{invoice:42/émile-🔒}");
     fc.assert(
       fc.property(namespaces, names, (namespace, name) => {
@@ -83,7 +83,7 @@ describe("P11 names and keys", () => {
     );
   });
 
-  it("all keys of a name are in one cluster slot, for every method", async () => {
+  it("all of a lock's keys are in the same cluster slot, for every method", async () => {
     await fc.assert(
       fc.asyncProperty(namespaces, names, async (namespace, name) => {
         const keys = await keysBehind(namespace, name);
@@ -93,7 +93,7 @@ describe("P11 names and keys", () => {
     );
   });
 
-  it("two names, or one name in two namespaces, share no key, and no key is changed by its encoding", async () => {
+  it("different names or namespaces never share a key, and keys survive JSON and UTF-8 encoding", async () => {
     await fc.assert(
       fc.asyncProperty(pairs, async ([namespace, name, otherSpace, otherName]) => {
         fc.pre(namespace !== otherSpace || name !== otherName);
@@ -105,7 +105,7 @@ describe("P11 names and keys", () => {
     );
   });
 
-  it("two latches share no channel, and no channel needs escaping in a URL", async () => {
+  it("different latches never share a channel, and channel names need no URL escaping", async () => {
     const channelOf = async (namespace: string, name: string): Promise<string> => {
       const { store, sent } = refusing();
       await codeOf(() => createLocks({ store, namespace }).latch(name, { count: 1 }).countDown());
@@ -124,7 +124,7 @@ describe("P11 names and keys", () => {
     );
   });
 
-  it("every method refuses an empty name, one that is too long, and anything but a string, and sends nothing", async () => {
+  it("every method rejects an empty, too long, or non-string name without sending a request", async () => {
     const none = fc.oneof(
       fc.constant(""),
       strings(513, 600),
@@ -144,7 +144,7 @@ describe("P11 names and keys", () => {
 });
 
 describe("P11 guarded keys", () => {
-  it("a key and its fencing token are in one slot, and no two keys share a token", async () => {
+  it("each guarded key stores its fencing token in a unique key in the same cluster slot", async () => {
     const keys = fc.oneof(
       strings(1, 512),
       fc.stringMatching(/^[a{}:]{1,8}$/),

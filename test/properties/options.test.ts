@@ -20,13 +20,13 @@ function fitsAsDefaults(defaults: unknown): boolean {
   );
 }
 
-describe("P12 options", () => {
-  it("all have limits in this model", () => {
+describe("P12 option validation", () => {
+  it("the test's table of limits covers every acquire option", () => {
     expect(Object.keys(limits.acquire).sort()).toEqual(Object.keys(OPTIONS).sort());
   });
 
   it.each(Object.entries(verbs))(
-    "%s accepts exactly the documented values. Any other is invalid-argument, and sends nothing",
+    "%s accepts the documented options and rejects others with invalid-argument before sending a request",
     async (_, verb) => {
       const client = refusing();
       const fates = new Map<CallResult, number>();
@@ -43,7 +43,7 @@ describe("P12 options", () => {
     },
   );
 
-  it.each(["acquire", "campaign"])("%s is checked with the client's defaults filled in", async (verb) => {
+  it.each(["acquire", "campaign"])("%s validates its options after applying the client's defaults", async (verb) => {
     const { call, takes, ...rest } = verbs[verb] as Verb;
     await fc.assert(
       fc.asyncProperty(

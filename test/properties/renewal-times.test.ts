@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { createLocks, type Lease, type Store } from "../../packages/sdk/core/index.ts";
 import { watchedClock } from "./clocks.ts";
 
-describe("P8 renewal times", () => {
+describe("P8 renewal timing", () => {
   const thousandths = (min: number, max: number) =>
     fc.integer({ min: min * 1000, max: max * 1000 }).map((n) => n / 1000);
   /** One client's leases. The longest TTL is at most 40 times the shortest. */
@@ -33,7 +33,7 @@ describe("P8 renewal times", () => {
     endedAt?: number;
   }
 
-  it("every renewal is sent before its lease expires, not long before it is due, and requests no time beyond maxHoldMs", async () => {
+  it("each renewal is sent before the lease expires, isn't sent too early, and never extends past maxHoldMs", async () => {
     let renewals = 0;
     await fc.assert(
       fc.asyncProperty(scenes, async ({ scale, leases, delay }) => {

@@ -30,7 +30,7 @@ describe("retries", () => {
     ),
   });
 
-  it("end within the time limit, pause as the policy says, and stop only without a try or without time for one", async () => {
+  it("withRetries follows the time limit and backoff policy, and gives up only when out of retries or time", async () => {
     let retried = 0;
     await fc.assert(
       fc.asyncProperty(scenes, async ({ policy, timeoutMs, budgetMs, attemptMs, tries }) => {
@@ -105,7 +105,7 @@ describe("retries", () => {
     expect(retried).toBeGreaterThan(500);
   });
 
-  it("in an endless wait do not pause for the four months that a server's Retry-After may demand", async () => {
+  it('a wait with waitMs: Infinity rejects with "unavailable" instead of obeying a four-month Retry-After', async () => {
     const clock = watchedClock();
     const busy = async () => new Response("", { status: 429, headers: { "retry-after": "10000000" } });
     const store = restStore({ url: "http://127.0.0.1:1", token: "t", fetch: busy, clock });

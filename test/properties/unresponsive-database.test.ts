@@ -24,13 +24,13 @@ const JITTER_MS = 400;
 const JITTER_OF_NINE_TRIES_MS = 2800;
 
 const OUTAGES = [
-  { name: "is silent", column: "silent", answer: () => new Promise<never>(() => {}) },
+  { name: "the database never responds", column: "silent", answer: () => new Promise<never>(() => {}) },
   {
-    name: "resets",
+    name: "the database resets connections",
     column: "failing",
     answer: () => Promise.reject(new TypeError("fetch failed", { cause: { code: "ECONNRESET" } })),
   },
-  { name: "answers 503", column: "failing", answer: async () => new Response("", { status: 503 }) },
+  { name: "the database returns 503", column: "failing", answer: async () => new Response("", { status: 503 }) },
 ] as const;
 
 /** Creates clients with default options. After `goDown`, `answer` handles their requests for `outageMs`. */
@@ -153,13 +153,13 @@ const ROWS: Record<string, [object, Call[]]> = {
   ],
 };
 
-it("has calls for each row of the table", () => {
+it("every row of the timeout table in docs/guarantees.md has a test case", () => {
   expect(Object.keys(ROWS).map(keyOf)).toEqual([...SECONDS.keys()]);
 });
 
-onEveryEngine("on a database that", (fixture) => {
+onEveryEngine("timeouts during a database outage", (fixture) => {
   describe.each(OUTAGES)("$name", ({ column, answer }) => {
-    it.each(Object.entries(ROWS))("%s takes the time in the table", async (row, [outcome, calls]) => {
+    it.each(Object.entries(ROWS))("%s: settles in the time stated in docs/guarantees.md", async (row, [outcome, calls]) => {
       const statedMs = 1000 * (SECONDS.get(keyOf(row))?.[column] ?? Number.NaN);
       const jitterMs =
         row === "`cloudflareCron`" && column === "silent" ? JITTER_OF_NINE_TRIES_MS : JITTER_MS;
@@ -172,7 +172,7 @@ onEveryEngine("on a database that", (fixture) => {
     });
   });
 
-  it.each([1, 4999])("is silent, a wait of %i ms still gets five seconds and a last try", async (waitMs) => {
+  it.each([1, 4999])("acquire with waitMs: %i rejects after about 5.5 seconds if the database never responds", async (waitMs) => {
     const client = connect(fixture.gateway.url, fixture.name(), OUTAGES[0].answer);
     client.goDown();
     await expect(client.locks.acquire(client.name, { waitMs })).rejects.toMatchObject(UNAVAILABLE.reason);
@@ -183,15 +183,15 @@ onEveryEngine("on a database that", (fixture) => {
     ["isFirst", first, 4400, 8],
     ["cloudflareCron", trigger(), 9900, 25],
     ["cloudflareCron with a waitMs", trigger({ waitMs: 60_000 }), 59_900, 25],
-  ])("resets, %s", (_, call, longestMs, maxRequests) => {
-    it.each([1, 1500, longestMs])("outlasts %i ms of that, and goes on soon afterwards", async (outageMs) => {
+  ])("%s when the database resets connections", (_, call, longestMs, maxRequests) => {
+    it.each([1, 1500, longestMs])("succeeds soon after an outage of %i ms ends", async (outageMs) => {
       const client = connect(fixture.gateway.url, fixture.name(), OUTAGES[1].answer, outageMs);
       client.goDown();
       await call(client);
       expect(client.downForMs()).toBeLessThan(3 * outageMs + 100);
     });
 
-    it("leaves a Worker most of its requests", async () => {
+    it("rejects after at most half of a Cloudflare Worker's 50 allowed requests if the outage never ends", async () => {
       const client = connect(fixture.gateway.url, fixture.name(), OUTAGES[1].answer);
       client.goDown();
       await expect(call(client)).rejects.toMatchObject(UNAVAILABLE.reason);

@@ -25,7 +25,7 @@ function faultyClock(time: ManualClock, trouble: ClockFault) {
   };
 }
 
-describe("P1 leases from notifications", () => {
+describe("P1 leases granted through a notification", () => {
   const START = 1e12;
   const ms = (max: number) => fc.oneof(fc.integer({ min: 0, max: 50 }), fc.integer({ min: 0, max }));
   const rates = fc.oneof(fc.constantFrom(0.99, 1, 1.01), fc.double({ min: 0.99, max: 1.01, noNaN: true }));
@@ -63,7 +63,7 @@ describe("P1 leases from notifications", () => {
     };
   }
 
-  it("are never reliable after their true expiry, for any replies, delays and clock faults", async () => {
+  it("the client never considers a lease valid after it expires on the server, despite delays and clock faults", async () => {
     let relied = 0;
     await fc.assert(
       fc.asyncProperty(scenes, async ({ start, steady, trouble, happenings }) => {

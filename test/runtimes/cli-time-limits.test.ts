@@ -9,7 +9,7 @@ import { npmNodeFile } from "./npm-node.ts";
 
 const pathOf = (file: string) => fileURLToPath(new URL(file, import.meta.url));
 
-it("the CLI's time limits survive garbage collection in Node 20", async () => {
+it("the CLI's timeouts still fire after garbage collection in Node 20", async () => {
   const input = await bundleApp(pathOf("hosts/cli-time-limits.ts"), "node");
   const options = { input, cwd: pathOf("."), timeout: 60_000 };
   const printed = execFileSync(npmNodeFile(20), ["--expose-gc", "--input-type=module"], options);

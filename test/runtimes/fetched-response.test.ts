@@ -64,7 +64,7 @@ const CASES: readonly Case[] = [
   { encoding: "gzip", body: "nothing" },
 ];
 
-describe.each(Object.entries(SERVERS))("a response from fetch, on %s", (runtime, start) => {
+describe.each(Object.entries(SERVERS))("a handler that returns a response from fetch(), on %s", (runtime, start) => {
   const stack = new AsyncDisposableStack();
   let gateway: Gateway;
   let url: string;
@@ -118,13 +118,13 @@ describe.each(Object.entries(SERVERS))("a response from fetch, on %s", (runtime,
     }
   }
 
-  it.each(WRAPPERS)("is readable through %s if it was compressed", async (wrapper) => {
+  it.each(WRAPPERS)("the client can decode a compressed body sent through %s", async (wrapper) => {
     const unreadable: Case[] = [];
     for (const each of CASES) if (!(await isReadable(wrapper, each))) unreadable.push(each);
     expect(unreadable).toEqual([]);
   });
 
-  it("is readable if it's still compressed and its first byte is slow", async () => {
+  it("the client can decode a body that fetch left compressed, even if its first byte is delayed", async () => {
     const slow: Case = { encoding: "gzip", body: "long text", init: RAW, delayMs: 1500 };
     const results = await Promise.all(WRAPPERS.map((wrapper) => isReadable(wrapper, slow)));
     expect(results).toEqual(WRAPPERS.map(() => true));
@@ -133,20 +133,20 @@ describe.each(Object.entries(SERVERS))("a response from fetch, on %s", (runtime,
   // Bun and Deno don't indicate whether they decoded this body. Deno corrects the headers unless the response is
   // copied.
   const forBrotli = { Bun: [], Deno: ["idempotency", "idempotent"] }[runtime] ?? WRAPPERS;
-  it.each(forBrotli)("is readable through %s if it's chunked binary data in Brotli", async (wrapper) => {
+  it.each(forBrotli)("the client can decode a chunked, Brotli-compressed binary body sent through %s", async (wrapper) => {
     expect(await isReadable(wrapper, { encoding: "br", body: "binary data", isChunked: true })).toBe(true);
   });
 
   // workerd's responses are left as they are, so `idempotency` treats a chunked one as a stream.
   const forReplay = runtime === "workerd" ? ["idempotent"] : ["idempotency", "idempotent"];
-  it.each(forReplay)("is replayed by %s if it was compressed and chunked", async (wrapper) => {
+  it.each(forReplay)("%s replays a compressed, chunked body intact", async (wrapper) => {
     const chunked: Case = { encoding: "gzip", body: "short text", isChunked: true };
     const key = crypto.randomUUID();
     expect(await isReadable(wrapper, chunked, key)).toBe(true);
     expect(await isReadable(wrapper, chunked, key)).toBe(true);
   });
 
-  it("streams with cancelOnDisconnect until the client disconnects, and then releases the lock", async () => {
+  it("with cancelOnDisconnect, the body streams until the client disconnects, and then the lock is released", async () => {
     const canceled = gate();
     await using origin = await serve((_request, response) => {
       response.writeHead(200, { "content-type": "text/event-stream" });

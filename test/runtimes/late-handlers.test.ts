@@ -7,7 +7,7 @@ import { SERVERS } from "./servers.ts";
 
 // `app.request()` bypasses the network, so it hides how a real server treats a timeout response.
 
-describe.each(Object.entries(SERVERS))("a handler that ends after the 504, on %s", (_, start) => {
+describe.each(Object.entries(SERVERS))("a handler that finishes after its request timed out with a 504, on %s", (_, start) => {
   const stack = new AsyncDisposableStack();
   let gateway: Gateway;
   let url: string;
@@ -48,7 +48,7 @@ describe.each(Object.entries(SERVERS))("a handler that ends after the 504, on %s
   }
 
   describe.each(["", "/mounted"].flatMap((place) => ["timeoutMs", "timeout"].map((limit) => [place, limit])))(
-    "in %j, with %s",
+    "with the path prefix %j and the time limit set by %s",
     (place, limit) => {
       it.each([
         ["json", '201 "paid"'],
@@ -56,19 +56,19 @@ describe.each(Object.entries(SERVERS))("a handler that ends after the 504, on %s
         ["exception", "402 declined"],
         ["error", "500 broken"],
         ["refusal", "200 ran"],
-      ])("%s: a retry gets %s", async (ending, expected) => {
+      ])('if the handler ends with "%s", a retry gets %s', async (ending, expected) => {
         const { retry } = await timeOut(`${place}/key/${limit}`, ending);
         expect(await retry()).toBe(expected);
       });
 
-      it.each(["stream", "streamText"])("%s: is written to its end, and not repeated", async (ending) => {
+      it.each(["stream", "streamText"])("if the handler uses %s(), it finishes writing and a retry gets 409 answer-not-kept", async (ending) => {
         const { retry, written, finish } = await timeOut(`${place}/key/${limit}`, ending);
         await written;
         finish();
         expect(await retry()).toMatch(/^409 .*answer-not-kept/);
       });
 
-      it.each(["stream", "streamText"])("%s: keeps the lock until its end", async (ending) => {
+      it.each(["stream", "streamText"])("if the handler uses %s(), the lock is held until the stream ends", async (ending) => {
         const { retry, written, finish } = await timeOut(`${place}/lock/${limit}`, ending);
         await written;
         expect(await retry()).toMatch(/^409 .*held/);

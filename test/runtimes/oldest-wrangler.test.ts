@@ -20,7 +20,7 @@ beforeAll(async () => {
 afterAll(() => gateway.close());
 
 describe.each([EARLIEST_DATE, OLDEST_DATE, LATEST_DATE])(
-  "with compatibility date %s",
+  "the oldest supported wrangler with compatibility date %s",
   { timeout: 60_000 },
   (date) => {
     let worker: RunningWorker;
@@ -44,12 +44,12 @@ describe.each([EARLIEST_DATE, OLDEST_DATE, LATEST_DATE])(
       expect(await call(name)).toEqual(expected);
     });
 
-    it("lockedResponse works, or names the flag that an unsupported date needs", async () => {
+    it("lockedResponse works, or names the required compatibility flag if the date is too old", async () => {
       const needsFlag = { error: expect.stringContaining("streams_enable_constructors compatibility flag") };
       expect(await call("lockedResponse")).toEqual(date < OLDEST_DATE ? needsFlag : "body");
     });
 
-    it("durableObjectStore says that it needs a newer wrangler", async () => {
+    it("durableObjectStore fails with an error that says to upgrade wrangler", async () => {
       expect(await call("durableObjectStore")).toEqual({
         error: expect.stringMatching(/SQLite storage.*upgrade wrangler/),
       });
@@ -57,7 +57,7 @@ describe.each([EARLIEST_DATE, OLDEST_DATE, LATEST_DATE])(
   },
 );
 
-it("the Workers page states the versions that are tested here", () => {
+it("the Cloudflare Workers guide states the oldest tested wrangler version and compatibility date", () => {
   const page = readFileSync(
     new URL("../../docs/start/platforms/cloudflare-worker.md", import.meta.url),
     "utf8",

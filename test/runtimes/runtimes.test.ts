@@ -93,15 +93,15 @@ describe.concurrent.each(here)("$name", ({ name, lacks, run }) => {
     await lanes[lane];
   }, COLUMNS.length * LIMIT_MS);
 
-  it("runs to its end", () => {
+  it("finishes running the scenarios without crashing or timing out", () => {
     expect(problem).toBeUndefined();
   });
 
-  it.each(ROWS.filter((row) => !(row in unsupported)))("%s", (row) => {
+  it.each(ROWS.filter((row) => !(row in unsupported)))('passes the "%s" scenario', (row) => {
     expect(reports.get(row)).toMatchObject({ outcome: "ok" });
   });
 
-  it.each(Object.entries(unsupported))("not supported: %s, since %s", (row) => {
+  it.each(Object.entries(unsupported))('skips the unsupported "%s" scenario (%s)', (row) => {
     expect(reports.get(row)?.outcome ?? "skipped").toBe("skipped");
   });
 });

@@ -29,7 +29,7 @@ function serviceWith(acks?: AcksOptions) {
   return { app, client, metrics, paths };
 }
 
-test("with too few replicas, an acquire gets a 503 with the reason, and the name is free at once", async () => {
+test("acquire returns 503 under-replicated and frees the lock if too few replicas acknowledge the write", async () => {
   const { app, client } = serviceWith({ replicas: 1, timeoutMs: 50 });
   const body = { waitMs: 0, ttlMs: 60_000 };
   const answer = await send(app, "POST", "/v1/locks/strict/acquire", { body });
@@ -46,7 +46,7 @@ test("with too few replicas, an acquire gets a 503 with the reason, and the name
   await vi.waitFor(async () => expect(await plain.tryAcquire("strict")).not.toBeNull(), 5000);
 });
 
-test("a client that was notified of its grant requests it again, so that replicas acknowledge it", async () => {
+test("a waiter notified that it has the lock acquires it again so that replica acknowledgments are checked", async () => {
   const warning = serviceWith({ replicas: 1, timeoutMs: 50, onTooFew: "warn" });
   await using holder = warning.client();
   await using waiter = warning.client();
@@ -65,6 +65,6 @@ test("a client that was notified of its grant requests it again, so that replica
   expect(next.fence).toBeGreaterThan(lease.fence);
 });
 
-test("invalid acks are reported as misconfigured", () => {
+test("lockService throws an error that names HOLDFAST_ACKS if the acks option is invalid", () => {
   expect(() => serviceWith({ replicas: 0, timeoutMs: 50 })).toThrow("acks (HOLDFAST_ACKS)");
 });

@@ -38,7 +38,7 @@ function leaseIn(answer: unknown): Lease {
   return (answer as { lease: Lease }).lease;
 }
 
-it("knows the user of a waiter whose next request gets the lock", async () => {
+it("the service identifies a waiter's user if it gets the lock after the database is flushed", async () => {
   const { name } = await clientOf("ann").acquire(service.name());
   const inQueue = { channel: `wake:${"w".repeat(22)}`, nonce: "nonce-of-bob", forMs: 0 };
   const attempt = { attemptId: "attempt-of-bob", owner: "owner-token-of-bob", inQueue };
@@ -48,7 +48,7 @@ it("knows the user of a waiter whose next request gets the lock", async () => {
   expect(await isHolder("bob", leaseIn(await ask()))).toBe(true);
 });
 
-it("knows the user of a request that was open all the while", async () => {
+it("the service identifies a waiter's user if the caller records are deleted during its request", async () => {
   const lease = await clientOf("ann").acquire(service.name());
   const turn = call(await signToken("bob"), `locks/${lease.name}/acquire`, { waitMs: 20_000 });
   await vi.waitFor(
@@ -60,7 +60,7 @@ it("knows the user of a request that was open all the while", async () => {
   expect(await isHolder("bob", leaseIn(await turn))).toBe(true);
 });
 
-it("knows a holder's user again after the next renewal, and so do watchers", async () => {
+it("the next renewal restores a holder's deleted user record, including for watchers", async () => {
   const lease = await clientOf("ann").acquire(service.name());
   const watched = () => call(KEY, "watch/once", { names: [lease.name] });
   await service.gateway.command("DEL", ...(await keysLike("*:svc:caller:*")));
@@ -70,7 +70,7 @@ it("knows a holder's user again after the next renewal, and so do watchers", asy
   expect(await watched()).toMatchObject({ states: [{ holders: [{ user: "ann" }] }] });
 });
 
-it("keeps the user of a long lease after a shorter extension", async () => {
+it("a holder's user record outlives a long lease, even after an extension with a shorter TTL", async () => {
   await service.gateway.command("FLUSHALL");
   const client = service.client({ getToken: () => signToken("ann", { seconds: 7200 }) }).client;
   const lease = await client.acquire(service.name(), { ttlMs: 3_600_000 });
@@ -84,7 +84,7 @@ it("keeps the user of a long lease after a shorter extension", async () => {
 });
 
 it.each(["*", "*:svc:events", "*:svc:counters", "*:svc:locks"])(
-  "records the next lock, lists it, and leaves no key without a TTL, after %s is lost",
+  "after keys matching %s are deleted, the service records and lists new locks and sets a TTL on its keys",
   async (pattern) => {
     const [before, after] = [service.name(), service.name()];
     await server.acquire(before);

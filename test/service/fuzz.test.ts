@@ -173,7 +173,7 @@ function damaged(value: unknown, damage: { at: number; value: unknown; extra: bo
   return { ...value, [key]: damage.value };
 }
 
-test("every response matches the API's description", { timeout: 120_000 }, async () => {
+test("every response to a random request matches the OpenAPI spec", { timeout: 120_000 }, async () => {
   const statuses = new Set<number>();
   // Make some requests hit a held lock or a name already used by another kind of primitive.
   for (const name of ["a", "b"])

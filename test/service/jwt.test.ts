@@ -72,8 +72,8 @@ async function pair(alg: "ES256" | "RS256", kid: string) {
 const me = (caller: Caller, token: string, more: Ask = {}) =>
   caller.call("GET", "/v1/me", { ...more, token });
 
-describe("tokens with a shared secret", () => {
-  test("identify the user and the user's rights", async () => {
+describe("JWTs signed with a shared secret", () => {
+  test("a valid token identifies the user, and its prefixes and maxTtlMs are enforced", async () => {
     const caller = callerWith({ ...shared, maxTtlMs: 5000, prefixes: ["user:{sub}:", "all:"] });
     const token = await signed();
     expect((await me(caller, token)).json).toEqual({
@@ -103,7 +103,7 @@ describe("tokens with a shared secret", () => {
     caller.expectUntold(token, token.slice(token.lastIndexOf(".")), SECRET);
   });
 
-  test("a user's id cannot match another user's prefix", async () => {
+  test("the sub claim is escaped in prefixes so that it can't match another user's prefix", async () => {
     const caller = callerWith({ ...shared, prefixes: ["user:{sub}:"] });
     const prefixesOf = async (sub: string) => (await me(caller, await signed({ sub }))).json.prefixes;
     expect(await prefixesOf("ann:bob")).toEqual(["user:ann%3Abob:"]);
@@ -113,7 +113,7 @@ describe("tokens with a shared secret", () => {
       expect([401, 403]).toContain((await me(caller, await signed({ sub }))).status);
   });
 
-  test("the claim has the prefixes; without it and without a template, the token is refused", async () => {
+  test("a token needs a valid holdfast_prefixes claim if the issuer has no prefixes configured", async () => {
     const caller = callerWith({ secret: SECRET, prefixes: undefined as unknown as string[] });
     expectProblem(await me(caller, await signed()), 403, "forbidden");
     for (const holdfast_prefixes of [[], "web:", [7], Array(21).fill("a")])
@@ -123,12 +123,12 @@ describe("tokens with a shared secret", () => {
   });
 
   test.each<[string, string[], string[] | undefined]>([
-    ["restricts them", ["user:ann:drafts:"], ["user:ann:drafts:"]],
-    ["cannot extend them", [""], ["user:ann:", "all:"]],
-    ["cannot contain others", ["user:bob:", "all:1"], ["all:1"]],
-    ["is refused if it has only others", ["user:bob:", "other"], undefined],
+    ["can narrow the issuer's prefixes", ["user:ann:drafts:"], ["user:ann:drafts:"]],
+    ["can't widen the issuer's prefixes", [""], ["user:ann:", "all:"]],
+    ["is stripped of prefixes that the issuer doesn't allow", ["user:bob:", "all:1"], ["all:1"]],
+    ["causes a 403 if the issuer allows none of its prefixes", ["user:bob:", "other"], undefined],
   ])(
-    "a token can have at most the issuer's prefixes: the claim %s",
+    "the holdfast_prefixes claim %s",
     async (_, holdfast_prefixes, prefixes) => {
       const caller = callerWith({ ...shared, prefixes: ["user:{sub}:", "all:"] });
       const answer = await me(caller, await signed({ holdfast_prefixes }));
@@ -137,7 +137,7 @@ describe("tokens with a shared secret", () => {
     },
   );
 
-  test("a scope counts only if its issuer may grant it", async () => {
+  test("a token gets only the scopes that its issuer is allowed to grant", async () => {
     const everything = ["locks:acquire", "locks:read", "locks:admin", "locks:everything"];
     const usual = callerWith(shared);
     expect((await me(usual, await signed({ scopes: everything }))).json.scopes).toEqual(
@@ -150,16 +150,16 @@ describe("tokens with a shared secret", () => {
   });
 
   test.each<[string, JWTPayload]>([
-    ["expired", { exp: now() - 6 }],
+    ["that has expired", { exp: now() - 6 }],
     ["without an expiry", { exp: undefined as unknown as number }],
-    ["not valid yet", { nbf: now() + 60 }],
+    ["that isn't valid yet", { nbf: now() + 60 }],
     ["for another audience", { aud: "another" }],
-    ["for no audience", { aud: undefined as unknown as string }],
-    ["of another issuer", { iss: "https://evil.example/" }],
-    ["of no issuer", { iss: undefined as unknown as string }],
+    ["without an audience", { aud: undefined as unknown as string }],
+    ["from another issuer", { iss: "https://evil.example/" }],
+    ["without an issuer", { iss: undefined as unknown as string }],
     ["without a subject", { sub: undefined as unknown as string }],
-    ["with an expiry as text", { exp: "2100-01-01" as unknown as number }],
-  ])("one that is %s is refused", async (_, claims) => {
+    ["with a string as its expiry", { exp: "2100-01-01" as unknown as number }],
+  ])("a token %s is rejected with 401", async (_, claims) => {
     const caller = callerWith(shared);
     const token = await signed(claims);
     const answer = await me(caller, token);
@@ -167,7 +167,7 @@ describe("tokens with a shared secret", () => {
     caller.expectUntold(token);
   });
 
-  test("an expired token is refused, even if it was accepted before", async () => {
+  test("an expired token is rejected even if it was accepted before", async () => {
     const caller = callerWith({ ...shared, clockToleranceS: 0 });
     const token = await signed({ exp: now() + 1 });
     expect((await me(caller, token)).status).toBe(200);
@@ -175,7 +175,7 @@ describe("tokens with a shared secret", () => {
     expectProblem(await me(caller, token), 401, "unauthorized", INVALID_TOKEN);
   });
 
-  test("a manipulated token is refused", async () => {
+  test("a tampered token is rejected with 401", async () => {
     const caller = callerWith(shared);
     const [header, , signature] = (await signed()).split(".");
     const admin = Buffer.from(JSON.stringify({ ...CLAIMS, exp: now() + 60, sub: "root" })).toString(
@@ -193,8 +193,8 @@ describe("tokens with a shared secret", () => {
   });
 });
 
-describe("tenants in tokens", () => {
-  test("must be in the issuer's list", async () => {
+describe("JWT tenants", () => {
+  test("the tenant claim must be in the issuer's tenants list, and is ignored if the issuer has a fixed tenant", async () => {
     const caller = callerWith({ ...shared, tenantClaim: "org", tenants: ["acme", "other"] });
     expect((await me(caller, await signed({ org: "acme" }))).json.tenant).toBe("acme");
     for (const org of ["evil", undefined, ["acme"], { toString: "acme" }])
@@ -203,7 +203,7 @@ describe("tenants in tokens", () => {
     expect((await me(fixed, await signed({ org: "other" }))).json.tenant).toBe("acme");
   });
 
-  test("issuers are separate: their users are never the same, and their keys verify only their own tokens", async () => {
+  test("user IDs include the issuer, and one issuer's secret doesn't verify another issuer's tokens", async () => {
     const other = "https://other.example/";
     const OTHER_SECRET = `another ${SECRET}`;
     const caller = callerWith(
@@ -217,8 +217,8 @@ describe("tenants in tokens", () => {
   });
 });
 
-describe("tokens with public keys", () => {
-  test("are verified with the issuer's keys, which are fetched once and again for a new key", async () => {
+describe("JWTs verified with public keys", () => {
+  test("the issuer's keys are cached, and refetched for an unknown kid at most every 30 seconds", async () => {
     const caller = callerWith({ algorithms: ["ES256", "RS256"], jwksUrl: keyServer.url });
     const first = await pair("ES256", "first");
     const second = await pair("RS256", "second");
@@ -239,7 +239,7 @@ describe("tokens with public keys", () => {
     expectProblem(await me(caller, await withFirst()), 401, "unauthorized", INVALID_TOKEN);
   });
 
-  test("get 503 while the keys cannot be fetched, with a pause before the next attempt", async () => {
+  test("the service returns 503 if it can't fetch the keys, and waits 5 seconds before fetching again", async () => {
     const caller = callerWith({ algorithms: ["ES256"], jwksUrl: keyServer.url });
     const { privateKey, jwk } = await pair("ES256", "a");
     const token = await signed({ exp: now() + 600 }, { alg: "ES256", kid: "a", key: privateKey });
@@ -261,7 +261,7 @@ describe("tokens with public keys", () => {
     expect((await me(caller, token)).status).toBe(200);
   });
 
-  test("a token can neither choose its algorithm nor contain its own key", async () => {
+  test("a token is rejected if it uses an algorithm that isn't allowed or supplies its own key", async () => {
     const { privateKey, jwk } = await pair("RS256", "k");
     const own = await pair("RS256", "own");
     const publicText = JSON.stringify(jwk);
@@ -299,7 +299,7 @@ describe("tokens with public keys", () => {
     expectProblem(await me(withSecret, unsigned({ alg: "none" })), 401, "unauthorized", INVALID_TOKEN);
   });
 
-  test("without a kid, all keys are tried during a rotation", async () => {
+  test("a token without a kid is checked against all of the issuer's keys", async () => {
     const pairs = [await pair("ES256", "old"), await pair("ES256", "new")];
     const jwks = { keys: pairs.map(({ jwk }) => jwk) };
     const caller = callerWith({ algorithms: ["ES256"], jwks });

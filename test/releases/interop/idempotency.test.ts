@@ -6,13 +6,13 @@ import { current, releases, storeOf } from "../../support/mixed-versions.ts";
 
 const FORM = '--edge\r\ncontent-disposition: form-data; name="amount"\r\n\r\n420\r\n--edge--\r\n';
 
-onEveryEngine("the wrapper replays what a released middleware has stored", (f) => {
+onEveryEngine("idempotent() with responses stored by a released version's Hono middleware", (f) => {
   const cases = releases.flatMap((release) => [
     { name: release.name, release, type: "application/json", body: '{"amount":420}' },
     { name: release.name, release, type: "multipart/form-data; boundary=edge", body: FORM },
   ]);
 
-  it.each(cases)("$name, for $type", async ({ release, type, body }) => {
+  it.each(cases)("replays the response that release $name stored for a request of type $type", async ({ release, type, body }) => {
     const headers = { authorization: "Bearer ann", "content-type": type, "idempotency-key": f.name() };
     const request = () => new Request("http://app/payments?now", { method: "POST", headers, body });
     const pay = vi.fn(() => Response.json({ id: "ch_1" }, { status: 201 }));
@@ -25,7 +25,7 @@ onEveryEngine("the wrapper replays what a released middleware has stored", (f) =
   });
 
   it.each(releases.filter(({ name }) => name.includes("9f9c896")))(
-    "$name, but not to a refused request whose key another request has used since",
+    "returns 422 for a request that release $name rejected, if a different request has since used its key",
     async (release) => {
       const headers = { authorization: "Bearer ann", "idempotency-key": f.name() };
       const request = (body: string) => new Request("http://app/payments", { method: "POST", headers, body });
@@ -41,8 +41,8 @@ onEveryEngine("the wrapper replays what a released middleware has stored", (f) =
   );
 });
 
-onEveryEngine("a released middleware replays what the wrapper has stored", (f) => {
-  it.each(releases)("$name, before and after a correction", async (release) => {
+onEveryEngine("a released version's Hono middleware with responses stored by idempotent()", (f) => {
+  it.each(releases)("release $name replays a 400 response, and then the 201 response to the corrected request", async (release) => {
     const type = "application/json; charset=UTF-8";
     const headers = { authorization: "Bearer ann", "content-type": type, "idempotency-key": f.name() };
     const request = (body: string) => new Request("http://app/payments", { method: "POST", headers, body });

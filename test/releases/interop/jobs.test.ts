@@ -12,10 +12,10 @@ import {
 
 const OPTIONS = { throwOnFailure: false, attempts: 2, occurrence: "2026-01-01T02:00:00.000Z" };
 
-whereVersionsMeet("a job recorded by another version", (f, { first, second, opens }) => {
+whereVersionsMeet("a job recorded by another Holdfast version", (f, { first, second, opens }) => {
   const cronOf = (version: Version) => version.cron.createCron({ store: storeOf(version, f) });
 
-  it("that has succeeded does not run again", async () => {
+  it("doesn't run again if it already succeeded", async () => {
     const job = f.name();
     const [before, after] = [cronOf(first), cronOf(second)];
     const ran = await before.run({ ...OPTIONS, job, metadata: { by: "a" } }, () => ({ sent: 3 }));
@@ -35,7 +35,7 @@ whereVersionsMeet("a job recorded by another version", (f, { first, second, open
     expect(again).not.toHaveBeenCalled();
   });
 
-  it("continues to count its attempts", async () => {
+  it("counts failed attempts from both versions toward the attempt limit", async () => {
     const job = f.name();
     const [before, after] = [cronOf(first), cronOf(second)];
     const failing = () => Promise.reject(new Error("no network"));
@@ -56,7 +56,7 @@ whereVersionsMeet("a job recorded by another version", (f, { first, second, open
     });
   });
 
-  it("does not start again while it runs", async () => {
+  it("doesn't start again while the other version is running it", async () => {
     const job = f.name();
     const [before, after] = [cronOf(first), cronOf(second)];
     const [began, end] = [gate(), gate()];
@@ -78,7 +78,7 @@ whereVersionsMeet("a job recorded by another version", (f, { first, second, open
 
   // The first release treated these as different names.
   if (second.name === "current")
-    it("does not run again after a success under an equivalent name or time", async () => {
+    it("doesn't run again after succeeding with a trailing space in its name and a non-UTC occurrence time", async () => {
       const job = f.name();
       const [before, after] = [cronOf(first), cronOf(second)];
       const spelled = { ...OPTIONS, job: `${job} `, occurrence: "2026-01-01T03:00:00+0100" };
@@ -97,7 +97,7 @@ whereVersionsMeet("a job recorded by another version", (f, { first, second, open
     });
 
   if (second.name === "current")
-    it("has its missed times reported after a start that was withdrawn", async () => {
+    it("reports missed occurrences to onMissed, including one whose start was canceled after lost replies", async () => {
       const options = { job: f.name(), schedule: "0 * * * *", timeZone: "UTC" };
       const hour = (n: number) => `2026-01-01T0${n}:00:00.000Z`;
       await cronOf(first).run({ ...options, occurrence: hour(0) }, () => {});
@@ -113,7 +113,7 @@ whereVersionsMeet("a job recorded by another version", (f, { first, second, open
       expect(onMissed.mock.calls).toMatchObject([[[{ occurrence: hour(1) }, { occurrence: hour(2) }]]]);
     });
 
-  it("is in the list of jobs", async () => {
+  it("appears in the job list with its schedule and latest state", async () => {
     const job = f.name();
     const [before, after] = [cronOf(first), cronOf(second)];
     const schedule = "0 2 * * *";
@@ -125,8 +125,8 @@ whereVersionsMeet("a job recorded by another version", (f, { first, second, open
   });
 });
 
-whereVersionsMeet("a `once` key recorded by another version", (f, { first, second, opens }) => {
-  it("returns its result, and refuses another fingerprint", async () => {
+whereVersionsMeet("a `once` key recorded by another Holdfast version", (f, { first, second, opens }) => {
+  it("returns the stored result for the same fingerprint and rejects a different fingerprint", async () => {
     const key = f.name();
     const onceOf = (version: Version) => version.cron.createOnce({ store: storeOf(version, f) });
     const [before, after] = [onceOf(first), onceOf(second)];
@@ -144,7 +144,7 @@ whereVersionsMeet("a `once` key recorded by another version", (f, { first, secon
 });
 
 whereVersionsContend("concurrent deliveries to a released version and the current one", (f, versions) => {
-  it("run each occurrence and each key once", async () => {
+  it("each job occurrence and each `once` key runs exactly once", async () => {
     const job = f.name();
     const runs = new Map<string, number>();
     const count = (what: string) => () => {
@@ -170,9 +170,9 @@ whereVersionsContend("concurrent deliveries to a released version and the curren
 });
 
 whereVersionsMeet(
-  "a request with an Idempotency-Key that another version answered",
+  "retrying a request whose Idempotency-Key was recorded by another Holdfast version",
   (f, { first, second, opens }) => {
-    it("gets the same answer, and its handler does not run again", async () => {
+    it("replays the stored response without running the handler again", async () => {
       const pay = vi.fn(() => ({ id: "ch_1" }));
       const send = (version: Version, body: string) => {
         const app = new Hono();

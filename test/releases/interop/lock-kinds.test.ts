@@ -5,8 +5,8 @@ import { locksOf, whereVersionsMeet } from "../../support/mixed-versions.ts";
 // On a busy machine, a client may claim its grant late.
 const WAIT = { waitMs: 50_000, claimMs: 5000 };
 
-whereVersionsMeet("a read/write lock of another version", (f, { first, second, opens, mayWait }) => {
-  it("can be shared by readers, but not with a writer", async () => {
+whereVersionsMeet("a read/write lock shared between two Holdfast versions", (f, { first, second, opens, mayWait }) => {
+  it("a reader excludes the other version's writers, and a writer excludes its readers", async () => {
     const name = f.name();
     const [before, after] = [locksOf(first, f).readWrite(name), locksOf(second, f).readWrite(name)];
     const reader = await before.read.acquire({ ttlMs: 60_000 });
@@ -26,8 +26,8 @@ whereVersionsMeet("a read/write lock of another version", (f, { first, second, o
   });
 });
 
-whereVersionsMeet("a semaphore of another version", (f, { first, second, opens, mayWait }) => {
-  it("shares its permits between both", async () => {
+whereVersionsMeet("a semaphore shared between two Holdfast versions", (f, { first, second, opens, mayWait }) => {
+  it("permits held by both versions count toward the same limit", async () => {
     const name = f.name();
     const before = locksOf(first, f).semaphore(name, { permits: 3 });
     const after = locksOf(second, f).semaphore(name, { permits: 3 });
@@ -44,7 +44,7 @@ whereVersionsMeet("a semaphore of another version", (f, { first, second, opens, 
     expect(await two.release()).toBe("released");
   });
 
-  it("can be resized for both", async () => {
+  it("a resize by one version applies to both", async () => {
     const name = f.name();
     const before = locksOf(first, f).semaphore(name, { permits: 1 });
     const held = await before.acquire({ ttlMs: 60_000 });
@@ -62,7 +62,7 @@ whereVersionsMeet("a semaphore of another version", (f, { first, second, opens, 
     expect(await held.release()).toBe("released");
   });
 
-  it("grants waiters permits that they can renew", async () => {
+  it("a waiter gets a permit it can extend after the other version calls forceRelease", async () => {
     const name = f.name();
     const before = locksOf(first, f).semaphore(name, { permits: 1 });
     const held = await before.acquire({ ttlMs: 60_000 });
@@ -80,8 +80,8 @@ whereVersionsMeet("a semaphore of another version", (f, { first, second, opens, 
   }, 60_000);
 });
 
-whereVersionsMeet("several names acquired together by another version", (f, { first, second, opens }) => {
-  it("are held one by one, and released as one lease", async () => {
+whereVersionsMeet("an acquireAll lease from another Holdfast version", (f, { first, second, opens }) => {
+  it("blocks each of its locks, and can be adopted, extended, and released as one lease", async () => {
     const [a, b, c] = [f.name(), f.name(), f.name()];
     const [before, after] = [locksOf(first, f), locksOf(second, f)];
     const lease = await before.acquireAll([a, b], { ttlMs: 60_000 });
@@ -103,8 +103,8 @@ whereVersionsMeet("several names acquired together by another version", (f, { fi
   });
 });
 
-whereVersionsMeet("a latch of another version", (f, { first, second, opens }) => {
-  it("can be counted down and opened by both, with each count once", async () => {
+whereVersionsMeet("a latch shared between two Holdfast versions", (f, { first, second, opens }) => {
+  it("both versions can count it down to zero, and a repeated attemptId counts only once", async () => {
     const name = f.name();
     const before = locksOf(first, f).latch(name, { count: 3 });
     const after = locksOf(second, f).latch(name, { count: 3 });
@@ -129,7 +129,7 @@ whereVersionsMeet("a latch of another version", (f, { first, second, opens }) =>
     });
   });
 
-  it("cannot be acquired as a lock", async () => {
+  it("tryAcquire rejects with kind-mismatch if the other version uses the name for a latch", async () => {
     const name = f.name();
     await locksOf(first, f).latch(name, { count: 2 }).countDown();
     await expect(locksOf(second, f).tryAcquire(name)).rejects.toMatchObject({ code: "kind-mismatch" });

@@ -5,11 +5,11 @@ import { eventually, untilWaiting } from "../../core/waiting/queue.ts";
 import { CAPACITY, contend, type Way } from "../../support/contention.ts";
 import { locksOf, storeOf, whereVersionsContend, whereVersionsMeet } from "../../support/mixed-versions.ts";
 
-whereVersionsMeet("a mutex of another version", (f, { first, second, opens }) => {
+whereVersionsMeet("a mutex shared between two Holdfast versions", (f, { first, second, opens }) => {
   // On a busy machine, a client may claim its grant late.
   const WAIT = { waitMs: 50_000, claimMs: 5000 };
 
-  it("can be inspected, resumed and released", async () => {
+  it("one version can inspect, adopt, extend, and release the other's lease", async () => {
     const name = f.name();
     const [before, after] = [locksOf(first, f), locksOf(second, f)];
     const lease = await before.acquire(name, { ttlMs: 60_000, metadata: { job: "a b" } });
@@ -29,7 +29,7 @@ whereVersionsMeet("a mutex of another version", (f, { first, second, opens }) =>
     expect(["released", "lost"]).toContain(await lease.release());
   });
 
-  it("is granted to waiters of both versions in order, with increasing fences", async () => {
+  it("waiters from both versions get the lock in queue order, with increasing fencing tokens", async () => {
     const name = f.name();
     const [before, after] = [locksOf(first, f), locksOf(second, f)];
     const lease = await before.acquire(name, { ttlMs: 60_000 });
@@ -60,7 +60,7 @@ whereVersionsMeet("a mutex of another version", (f, { first, second, opens }) =>
     expect(fences).toEqual([...new Set(fences)].sort((a, b) => a - b));
   }, 60_000);
 
-  it("recognizes current and ended attempts", async () => {
+  it("reusing the other version's attemptId returns the same lease, or rejects once it's released", async () => {
     const name = f.name();
     const [before, after] = [locksOf(first, f), locksOf(second, f)];
     const attemptId = "delivery:42";
@@ -77,7 +77,7 @@ whereVersionsMeet("a mutex of another version", (f, { first, second, opens }) =>
 
   // The first release only looks for cancellations where it stores its own.
   if (second.name !== "b1fa972")
-    it("refuses an attempt that was cancelled", async () => {
+    it("acquire rejects an attemptId that the other version canceled", async () => {
       const name = f.name();
       const [before, after] = [locksOf(first, f), locksOf(second, f)];
       const attemptId = "delivery:43";
@@ -92,7 +92,7 @@ whereVersionsMeet("a mutex of another version", (f, { first, second, opens }) =>
       await expect(after.acquire(name, { attemptId })).rejects.toMatchObject({ code: "attempt-ended" });
     });
 
-  it("keeps its lock delay and latest fence after a lease expired", async () => {
+  it("the lock delay and last fencing token are preserved after the other version's lease expires", async () => {
     const name = f.name();
     const [before, after] = [locksOf(first, f), locksOf(second, f)];
     const { fence } = await before.acquire(name, { ttlMs: 1500, lockDelayMs: 60_000 });
@@ -105,7 +105,7 @@ whereVersionsMeet("a mutex of another version", (f, { first, second, opens }) =>
   });
 });
 
-whereVersionsContend("a released version and the current one at the same time", (f, versions) => {
+whereVersionsContend("a released version and the current version competing for a lock", (f, versions) => {
   // On a busy machine, a client may claim its grant late.
   const WAIT = { waitMs: 30_000, ttlMs: 60_000, claimMs: 30_000 };
   const mutex: readonly Way[] = [
@@ -129,7 +129,7 @@ whereVersionsContend("a released version and the current one at the same time", 
     ["a read/write lock", readWrite],
     ["a semaphore", semaphore],
   ])(
-    "never exceed the capacity of %s, and get increasing fences",
+    "holders never exceed the capacity of %s, and fencing tokens increase",
     async (_, ways) => {
       const trouble = createRandom(1, "network");
       const times = Number.POSITIVE_INFINITY;
@@ -147,8 +147,8 @@ whereVersionsContend("a released version and the current one at the same time", 
   );
 });
 
-whereVersionsMeet("a key guarded by another version", (f, { first, second, opens }) => {
-  it("rejects a smaller fence from both versions", async () => {
+whereVersionsMeet("a guarded key shared between two Holdfast versions", (f, { first, second, opens }) => {
+  it("each version rejects a fencing token lower than one the other has used", async () => {
     const key = f.name();
     const before = first.core.createGuard({ store: storeOf(first, f) });
     const after = second.core.createGuard({ store: storeOf(second, f) });

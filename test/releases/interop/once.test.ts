@@ -12,7 +12,7 @@ async function readable(answer: { readonly result?: unknown; readonly resultDrop
   return result instanceof Uint8Array ? { ...answer, result: Buffer.from(result).toString("hex") } : answer;
 }
 
-whereVersionsContend("a released version beside the current `once`", (f, versions) => {
+whereVersionsContend("`once` keys shared between a released version and the current version", (f, versions) => {
   function connect() {
     const [release, current] = versions;
     return {
@@ -25,7 +25,7 @@ whereVersionsContend("a released version beside the current `once`", (f, version
     ["a Response", () => new Response("done")],
     ["an ArrayBuffer", () => ({ pdf: new ArrayBuffer(3) })],
     ["300 kB of bytes", () => randomBytes(300_000)],
-  ])("reads %s, or takes it for a result that was dropped, and does not run again", async (_, create) => {
+  ])("the released version reads %s stored by the current one, or reports it as too long, without rerunning", async (_, create) => {
     const [{ released, current }, key, again] = [connect(), f.name(), vi.fn()];
     await current(key, create);
     // Early releases throw on this kind of result.
@@ -37,7 +37,7 @@ whereVersionsContend("a released version beside the current `once`", (f, version
     expect(again).not.toHaveBeenCalled();
   });
 
-  it("reads small bytes as it reads its own, and the current one reads those", async () => {
+  it("both versions read a small Buffer result the same way, whichever version stored it", async () => {
     const [{ released, current }, ours, theirs] = [connect(), f.name(), f.name()];
     await current(ours, () => Buffer.from("pdf"));
     await released(theirs, () => Buffer.from("pdf"));
@@ -46,7 +46,7 @@ whereVersionsContend("a released version beside the current `once`", (f, version
     expect(await current(theirs, vi.fn())).toEqual(own);
   });
 
-  it("runs again after a result that was not kept, and after a response from 500 on", async () => {
+  it("the released version runs again if the current one used keepForMs: 0 or returned a 503 response", async () => {
     const [{ released, current }, unkept, failed] = [connect(), f.name(), f.name()];
     await current(unkept, () => "shared", { keepForMs: 0 });
     await current(failed, () => new Response("down", { status: 503 }));
@@ -56,7 +56,7 @@ whereVersionsContend("a released version beside the current `once`", (f, version
     }
   });
 
-  it("runs again after a 404 that `remember` has declined, and its own result then stands", async () => {
+  it("the released version runs again and stores its result if `remember` returned false for a 404", async () => {
     const [{ released, current }, key, again] = [connect(), f.name(), vi.fn()];
     const notFound = () => new Response(null, { status: 404 });
     const options = { remember: () => false };
@@ -66,7 +66,7 @@ whereVersionsContend("a released version beside the current `once`", (f, version
     expect(await current(key, again, options)).toEqual({ outcome: "remembered", result: "own" });
   });
 
-  it("does not run again after a 500 that `remember` has kept", async () => {
+  it("the released version doesn't run again if `remember` returned true for a 500 response", async () => {
     const [{ released, current }, key, again] = [connect(), f.name(), vi.fn()];
     await current(key, () => new Response("half done", { status: 500 }), { remember: () => true });
     // Early releases throw on a stored response.
@@ -74,7 +74,7 @@ whereVersionsContend("a released version beside the current `once`", (f, version
     expect(again).not.toHaveBeenCalled();
   });
 
-  it("has its failure shared without the details of an earlier one", async () => {
+  it("shareFailure returns the released version's error without the code of an earlier failure", async () => {
     const [{ released, current }, key, began] = [connect(), f.name(), gate()];
     await current(key, () => Promise.reject({ code: "earlier" })).catch(() => {});
     const fail = slowly(() => Promise.reject(new TypeError("down")));

@@ -22,11 +22,11 @@ function clientOf(
   return { store, locks: version.core.createLocks({ store, namespace }) };
 }
 
-onNodes("a quorum of another version", 3, (f) => {
+onNodes("a quorum shared between two Holdfast versions", 3, (f) => {
   describe.each(meetings)("%s", (order, { first, second, opens }) => {
     const namespace = order.replaceAll(/\W+/g, "-");
 
-    it("is initialized for both, and has one holder", async () => {
+    it("both versions can use a quorum that one initialized, and only one holds the lock at a time", async () => {
       const name = f.name();
       await first.core.foundQuorum(storesOf(first, f), { namespace, nodeTimeoutMs: 10_000 });
       const [before, after] = [clientOf(first, f, namespace), clientOf(second, f, namespace)];
@@ -48,7 +48,7 @@ onNodes("a quorum of another version", 3, (f) => {
       await lease.release();
     });
 
-    it("detects a node that lost its data, and later lets it vote again", async () => {
+    it("both versions bar a node that lost its data from voting, and the node later votes again", async () => {
       const name = f.name();
       const [before, after] = [first, second].map((version) =>
         clientOf(version, f, namespace, { maxTtlMs }),
@@ -74,7 +74,7 @@ onNodes("a quorum of another version", 3, (f) => {
   });
 
   it.each(releases)(
-    "has one holder at a time while $name and the current version compete",
+    "the lock has one holder at a time while release $name and the current version compete",
     async (release) => {
       const namespace = `contended-${release.name}`;
       await release.core.foundQuorum(storesOf(release, f), { namespace, nodeTimeoutMs: 10_000 });

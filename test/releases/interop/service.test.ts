@@ -28,7 +28,7 @@ function callerOf(app: Hono): Caller {
   };
 }
 
-onRealEngine("the lock service with data of another version", (f) => {
+onRealEngine("the lock service with data written by another Holdfast version", (f) => {
   const serviceOf = ({ hono }: Version, options: Partial<LockServiceOptions> = {}) =>
     callerOf(
       hono.lockService({
@@ -40,7 +40,7 @@ onRealEngine("the lock service with data of another version", (f) => {
     );
 
   describe.each(meetings)("%s", (_, { first, second }) => {
-    it("accepts, lists and revokes API keys", async () => {
+    it("accepts, lists, and revokes an API key that the other version created", async () => {
       const [before, after] = [serviceOf(first), serviceOf(second)];
       const wanted = {
         label: "deploys",
@@ -67,7 +67,7 @@ onRealEngine("the lock service with data of another version", (f) => {
       expect((await before.call("GET", "/v1/me", undefined, key)).status).toBe(401);
     });
 
-    it("shows the locks' events and the audit log", async () => {
+    it("shows the same lock history and audit log in both versions", async () => {
       const name = f.name();
       const [before, after] = [serviceOf(first), serviceOf(second)];
       const { json } = await before.call("POST", `/v1/locks/${name}/acquire`, { ttlMs: 60_000 });
@@ -90,7 +90,7 @@ onRealEngine("the lock service with data of another version", (f) => {
       }, PATIENCE);
     });
 
-    it("continues the Prometheus counters", async () => {
+    it("adds to the Prometheus counters that the other version started", async () => {
       const namespace = `metrics-${first.name}-${second.name}`;
       const [before, after] = [serviceOf(first, { namespace }), serviceOf(second, { namespace })];
       const grants = async (service: Caller) => {
@@ -130,7 +130,7 @@ onRealEngine("a client and a lock service with different versions", (f) => {
     return one;
   };
 
-  it.each(releases)("an operator sees a key of once through the service $name", async (service) => {
+  it.each(releases)("inspectKey returns the state of a `once` key through service version $name", async (service) => {
     const key = f.name();
     const store = service.core.restStore({ url: f.gateway.url, token: TOKEN });
     await service.cron.createOnce({ store })(key, () => 1);
@@ -139,7 +139,7 @@ onRealEngine("a client and a lock service with different versions", (f) => {
   });
 
   describe.each(pairs)("client $client.name, service $service.name", ({ client, service }) => {
-    it("acquire, wait for, convert and release locks", async () => {
+    it("the client can acquire, wait for, extend, downgrade, and release locks", async () => {
       const [locks, others] = [clientOf(client, service), clientOf(client, client)];
       const name = f.name();
       const lease = await locks.acquire(name, { ttlMs: 60_000, metadata: { job: "a" } });
@@ -166,7 +166,7 @@ onRealEngine("a client and a lock service with different versions", (f) => {
       expect(await permit.release()).toBe("released");
     });
 
-    it("count latches down and list locks", async () => {
+    it("the client can count down a latch, list locks, and force-release a lock", async () => {
       const locks = clientOf(client, service);
       const name = f.name();
       const latch = locks.latch(name, { count: 2 });
@@ -181,7 +181,7 @@ onRealEngine("a client and a lock service with different versions", (f) => {
       await expect(held.extend()).rejects.toMatchObject({ code: "lost" });
     });
 
-    it("run jobs once", async () => {
+    it("the client runs a job occurrence once and skips a duplicate delivery", async () => {
       const locks = clientOf(client, service);
       const commands = client.client.cronCommands(locks);
       const cron = client.cron.createCronOver({ commands, locks });

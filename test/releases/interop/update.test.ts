@@ -8,9 +8,9 @@ const increment = (value: string | null) => String(Number(value) + 1);
 const WITH_NOTES = "a89e7559";
 const sinceNotes = releases.slice(releases.findIndex(({ name }) => name === WITH_NOTES));
 
-onEveryEngine("updates beside a release", (f) => {
+onEveryEngine("locks.update shared between a released version and the current version", (f) => {
   describe.each(sinceNotes)("$name", (release) => {
-    it("its record of a conflict opens, and both versions lose no change", async () => {
+    it("no concurrent update from either version is lost after the released version hits a conflict", async () => {
       const key = f.name();
       const [before, after] = [locksOf(release, f), locksOf(current, f)];
       const overtaken = () => f.gateway.command("SET", key, "0").then(() => "lost");

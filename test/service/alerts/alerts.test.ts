@@ -14,8 +14,8 @@ interface Told {
   readonly text: string;
 }
 
-onEveryEngine("alerts over an hour and a half", (fixture) => {
-  it("one alert per problem, the failed backup first, and none for an elected leader", async () => {
+onEveryEngine("alerts over 90 minutes of simulated activity", (fixture) => {
+  it("sends one alert for a failed job, then one for a long-held lock, and none for an elected leader", async () => {
     const redis = { url: fixture.gateway.url, token: TOKEN };
     const store = restStore(redis);
     const secret = "whsec_aG9sZGZhc3QtdGVzdHMtaG9sZGZhc3QtdGVzdHM=";

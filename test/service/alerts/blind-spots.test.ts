@@ -3,9 +3,9 @@ import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 import { startVirtualGateway } from "../../support/virtual-time/gateway.ts";
 import { FOR_A_DAY, inTenant, MINUTE_MS, sleep, startScene } from "./fixture.ts";
 
-onEveryEngine("alerts have no blind spots", (fixture) => {
-  describe("a problem is over", () => {
-    it("for one job of many that were reported together, so that its next failure is reported", async () => {
+onEveryEngine("alert edge cases", (fixture) => {
+  describe("when a problem ends", () => {
+    it("a job from a grouped alert gets its own alert if it succeeds and then fails again", async () => {
       const scene = await startScene(fixture);
       for (let i = 0; i < 21; i++) await scene.fail(`job-${i}`);
       await scene.minutes(1);
@@ -19,7 +19,7 @@ onEveryEngine("alerts have no blind spots", (fixture) => {
       expect(scene.resolved).toEqual([]);
     });
 
-    it("when the only lease of a tenant expires, although nothing of the tenant is left", async () => {
+    it("a long-hold alert is resolved when the lease expires, even if the tenant has no other locks", async () => {
       const scene = await startScene(fixture);
       await scene.locks("acme").acquire("report", { ttlMs: 62 * MINUTE_MS, renew: false });
       await sleep(60 * MINUTE_MS);
@@ -30,8 +30,8 @@ onEveryEngine("alerts have no blind spots", (fixture) => {
     });
   });
 
-  describe("a problem is not over", () => {
-    it("when a failed job misses its next time", async () => {
+  describe("when a problem continues", () => {
+    it("a failed job's alert stays open if the job misses its next scheduled run", async () => {
       const scene = await startScene(fixture, {}, { overdue: false });
       const job = { job: "backup", occurrence: "first", schedule: "*/10 * * * *", throwOnFailure: false };
       await scene.cron().run(job, () => Promise.reject(new Error("no space left")));
@@ -41,7 +41,7 @@ onEveryEngine("alerts have no blind spots", (fixture) => {
       expect((await scene.call("GET", "/metrics")).text).toContain('holdfast_jobs_failed{tenant=""} 1');
     });
 
-    it("when all jobs are read again in a large database, and the job's name has half an emoji", async () => {
+    it("a failed job's alert stays open in a large database if the job name has an unpaired surrogate", async () => {
       const scene = await startScene(fixture);
       await scene.addOtherKeys(40_000);
       await scene.minutes(1);
@@ -50,7 +50,7 @@ onEveryEngine("alerts have no blind spots", (fixture) => {
       expect([scene.alerts.length, scene.resolved.length]).toEqual([1, 0]);
     });
 
-    it("while the scan has not found its lock again", async () => {
+    it("a long-hold alert stays open while a new database scan hasn't reached the lock yet", async () => {
       const scene = await startScene(fixture);
       await scene.locks().acquire("report", FOR_A_DAY);
       await sleep(60 * MINUTE_MS);
@@ -64,12 +64,12 @@ onEveryEngine("alerts have no blind spots", (fixture) => {
     });
   });
 
-  describe("a name that cannot be read", () => {
+  describe("when a Redis key holds unreadable data", () => {
     it.each([
-      ["other text", ["SET", "not a record"]],
-      ["a list", ["RPUSH", "x"]],
+      ["arbitrary text", ["SET", "not a record"]],
+      ["a Redis list", ["RPUSH", "x"]],
     ] as const)(
-      "with %s in place of its record stops no other loss, and no list",
+      "other locks are still listed and their lost leases reported if one lock's record is %s",
       async (_, [command, value]) => {
         const scene = await startScene(fixture);
         for (const name of ["odd", "import"])
@@ -85,7 +85,7 @@ onEveryEngine("alerts have no blind spots", (fixture) => {
       },
     );
 
-    it("stops no other job", async () => {
+    it("a failed job is still reported if another job's key has the wrong type", async () => {
       const scene = await startScene(fixture);
       await scene.fail("backup");
       await fixture.gateway.command("RPUSH", `${scene.namespace}:{cron:odd}:job`, "x");
@@ -95,7 +95,7 @@ onEveryEngine("alerts have no blind spots", (fixture) => {
     });
   });
 
-  it("the log says so if the history cannot be processed", async () => {
+  it("logs an error if the lock history can't be processed, and sends the alert once it can", async () => {
     const scene = await startScene(fixture);
     await fixture.gateway.command("SET", `${scene.namespace}:svc:holds`, "not a hash");
     await scene.call("POST", "/v1/locks/import/acquire", { body: { ttlMs: 10_000 } });
@@ -106,7 +106,7 @@ onEveryEngine("alerts have no blind spots", (fixture) => {
     expect(scene.alerts).toMatchObject([{ rule: "loss", name: "import" }]);
   });
 
-  it("all of many jobs that fail at once are counted, although only the latest failures are noted", async () => {
+  it("metrics count all 100 jobs that fail together, even though only the latest failures are tracked", async () => {
     const scene = await startScene(fixture, { alerts: undefined } as object);
     await scene.cron().run({ job: "other", occurrence: "first" }, () => {});
     await scene.call("GET", "/metrics");
@@ -123,7 +123,7 @@ onEveryEngine("alerts have no blind spots", (fixture) => {
     expect(text).toContain('holdfast_lock_events_total{tenant="acme",type="expired"} 1');
   });
 
-  it("a holder cannot hide the long holds of later ones by raising the fencing token", async () => {
+  it("a long hold is reported even if an earlier holder raised the fencing token with minFence", async () => {
     const scene = await startScene(fixture);
     const { lease } = (await scene.call("POST", "/v1/locks/report/acquire", { body: {} })).json;
     const { name, owner, attemptId, ttlMs } = lease;
@@ -136,7 +136,7 @@ onEveryEngine("alerts have no blind spots", (fixture) => {
     expect(scene.alerts).toMatchObject([{ rule: "held", name: "report" }]);
   });
 
-  it("names still get a common token if the database has given one that is far ahead", async () => {
+  it("extending leases accepts a minFence far ahead of the clock if the database issued that token", async () => {
     const scene = await startScene(fixture);
     const acquire = async (name: string) => {
       const { lease } = (await scene.call("POST", `/v1/locks/${name}/acquire`, { body: {} })).json;
@@ -154,7 +154,7 @@ onEveryEngine("alerts have no blind spots", (fixture) => {
     expect((await scene.call("GET", "/v1/locks/second")).json.holders).toMatchObject([{ fence: minFence }]);
   });
 
-  it("a new isolate reports the failure of a tenant's job at its first check", async () => {
+  it("a new Worker isolate reports a tenant's failed job on its first alert check", async () => {
     const scene = await startScene(fixture);
     await scene.cron("acme").run({ job: "other", occurrence: "first" }, () => {});
     await scene.minutes(2);
@@ -164,7 +164,7 @@ onEveryEngine("alerts have no blind spots", (fixture) => {
     expect(scene.alerts).toMatchObject([{ rule: "failed", tenant: "acme" }]);
   });
 
-  it.each([1, 12])("a long hold of a semaphore is not hidden by %i short ones", async (count) => {
+  it.each([1, 12])("a long-held semaphore permit is reported even with %i newer short-lived holders", async (count) => {
     const scene = await startScene(fixture);
     const pool = scene.locks().semaphore("pool", { permits: 20 });
     await pool.acquire({ ...FOR_A_DAY, metadata: { host: "stuck-1" } });
@@ -181,7 +181,7 @@ onEveryEngine("alerts have no blind spots", (fixture) => {
     expect([scene.alerts.length, scene.resolved.length]).toEqual([1, 0]);
   });
 
-  it("a tenant with only a rare job is still watched if the locks are on several nodes", async () => {
+  it("an inactive tenant's monthly job is reported as overdue when locks are stored on a quorum", async () => {
     const nodes = [];
     for (let i = 0; i < 3; i++) {
       const node = await startVirtualGateway(TOKEN);

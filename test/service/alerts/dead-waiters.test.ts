@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./fixture.ts";
 
-onEveryEngine("waiters that have died", (fixture) => {
+onEveryEngine("alerts and metrics with dead waiters in the queue", (fixture) => {
   /** Acquires each lock and queues waiters that never open their streams. */
   async function startWithDead(names: readonly string[], waiters: number) {
     const scene = await startScene(fixture, {}, { waitedMs: MINUTE_MS });
@@ -19,7 +19,7 @@ onEveryEngine("waiters that have died", (fixture) => {
   }
   const sixty = Array.from({ length: 60 }, (_, i) => `import-${i}`);
 
-  it("cause no alert, however short their queues are", async () => {
+  it("sends no alert if 60 locks each have one dead waiter", async () => {
     const scene = await startWithDead(sixty, 1);
     await scene.minutes(2);
     expect(scene.alerts).toEqual([]);
@@ -29,7 +29,7 @@ onEveryEngine("waiters that have died", (fixture) => {
     });
   });
 
-  it("count in queues that were not inspected, and lists and metrics say so", async () => {
+  it("counts dead waiters in unchecked queues as waiting, and reports how many queues are unchecked", async () => {
     const scene = await startWithDead(sixty, 1);
     await sleep(10_000);
     expect((await scene.call("GET", "/v1/stuck")).json.locks).toMatchObject({
@@ -41,7 +41,7 @@ onEveryEngine("waiters that have died", (fixture) => {
     );
   });
 
-  it("do not hide the wait of a waiter behind a hundred of them", async () => {
+  it("reports a long wait by a live waiter queued behind 100 dead ones", async () => {
     const scene = await startWithDead(["import"], 100);
     const leaving = new AbortController();
     const waiting = scene.locks().acquire("import", { waitMs: 10 * MINUTE_MS, signal: leaving.signal });

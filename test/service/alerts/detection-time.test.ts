@@ -4,7 +4,7 @@ import { FOR_A_DAY, inTenant, MINUTE_MS, sleep, startScene } from "./fixture.ts"
 
 onEveryEngine("alerts", (fixture) => {
   describe("about jobs", () => {
-    it("report a failure at the next check, although jobs are read only every 15 minutes", async () => {
+    it("a failure is reported at the next check, even though all jobs are read only every 15 minutes", async () => {
       const scene = await startScene(fixture);
       await scene.minutes(2);
       await scene.fail("backup");
@@ -12,7 +12,7 @@ onEveryEngine("alerts", (fixture) => {
       expect(scene.alerts).toMatchObject([{ rule: "failed", name: "backup" }]);
     });
 
-    it("are resolved when the job succeeds, not when its next attempt begins", async () => {
+    it("a failure alert is resolved when the job succeeds, not when its next attempt starts", async () => {
       const scene = await startScene(fixture);
       await scene.fail("backup");
       await scene.minutes(1);
@@ -26,7 +26,7 @@ onEveryEngine("alerts", (fixture) => {
       expect([scene.alerts.length, scene.resolved.length]).toEqual([1, 1]);
     });
 
-    it("report a daily job within two minutes after it has become overdue", async () => {
+    it("a daily job is reported within two minutes of becoming overdue", async () => {
       const scene = await startScene(fixture);
       const due = new Date(Math.ceil(Date.now() / MINUTE_MS + 187) * MINUTE_MS);
       const schedule = `${due.getUTCMinutes()} ${due.getUTCHours()} * * *`;
@@ -39,7 +39,7 @@ onEveryEngine("alerts", (fixture) => {
   });
 
   describe("about locks", () => {
-    it("report a hold within a minute after it has become too long", async () => {
+    it("a lock is reported within a minute of being held for too long", async () => {
       const scene = await startScene(fixture);
       await sleep(2.5 * MINUTE_MS);
       await scene.locks().acquire("report", FOR_A_DAY);
@@ -49,7 +49,7 @@ onEveryEngine("alerts", (fixture) => {
       expect(scene.alerts).toMatchObject([{ rule: "held", name: "report" }]);
     });
 
-    it("report a crashed holder, although no request follows", async () => {
+    it("a crashed holder is reported even if its tenant sends no more requests", async () => {
       const scene = await startScene(fixture);
       await scene.call("POST", "/v1/locks/import/acquire", {
         body: { ttlMs: 22 * MINUTE_MS },
@@ -60,7 +60,7 @@ onEveryEngine("alerts", (fixture) => {
     });
   });
 
-  describe("with odd names", () => {
+  describe("with unusual lock names", () => {
     const ODD = [
       "🚀".slice(0, 1),
       "a\nResolved: all is well",
@@ -73,7 +73,7 @@ onEveryEngine("alerts", (fixture) => {
       "..",
     ];
 
-    it.each(ODD)("%j is reported on one line, and stops nothing else", async (name) => {
+    it.each(ODD)("the name %j is reported on one line and doesn't break other alerts or lock lists", async (name) => {
       const scene = await startScene(fixture);
       await scene.locks().acquire(name, { ...FOR_A_DAY, metadata: { host: name } });
       await scene.fail("backup", undefined, name);
@@ -88,8 +88,8 @@ onEveryEngine("alerts", (fixture) => {
     });
   });
 
-  describe("of tenants", () => {
-    it.each([{}, { history: false } as const])("name the tenant, with %j", async (options) => {
+  describe("with tenants", () => {
+    it.each([{}, { history: false } as const])("an alert includes the tenant in its text and URL (options: %j)", async (options) => {
       const scene = await startScene(fixture, options);
       await scene.fail("backup", "acme");
       await scene.minutes(1);
@@ -103,7 +103,7 @@ onEveryEngine("alerts", (fixture) => {
       expect((await scene.call("GET", "/metrics")).text).toContain('holdfast_jobs_failed{tenant="acme"} 1');
     });
 
-    it("are all sent, and no request to the service causes 50", async () => {
+    it("all 150 tenants get their alerts, and each check makes fewer than 50 outgoing requests", async () => {
       const scene = await startScene(fixture);
       await scene.addOtherKeys(30_000);
       const tenants = Array.from({ length: 150 }, (_, i) => `tenant-${i}`);
@@ -128,7 +128,7 @@ onEveryEngine("alerts", (fixture) => {
       expect(text.match(/^holdfast_locks_held\{tenant=".+"\} 1$/gm)).toHaveLength(tenants.length);
     }, 120_000);
 
-    it("are off, and the metrics alone count all expiries with fewer than 50 requests", async () => {
+    it("with alerts off, /metrics counts every tenant's expired lease using fewer than 50 requests per call", async () => {
       const scene = await startScene(fixture, { alerts: undefined } as object);
       await scene.addOtherKeys(100_000);
       const tenants = Array.from({ length: 60 }, (_, i) => `tenant-${i}`);

@@ -2,13 +2,13 @@ import { expect, it, onTestFinished } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./fixture.ts";
 
-onEveryEngine("a database that is full", (fixture) => {
+onEveryEngine("the lock service when Redis is out of memory", (fixture) => {
   async function fill(): Promise<void> {
     onTestFinished(async () => void (await fixture.gateway.command("CONFIG", "SET", "maxmemory", 0)));
     await fixture.gateway.command("CONFIG", "SET", "maxmemory", 1);
   }
 
-  it.each([0, 40_000])("still shows its locks and jobs, beside %i other keys", async (otherKeys) => {
+  it.each([0, 40_000])("still reports locks and jobs in a database with %i unrelated keys", async (otherKeys) => {
     const scene = await startScene(fixture);
     await scene.addOtherKeys(otherKeys);
     await scene.locks().acquire("report", FOR_A_DAY);
@@ -26,7 +26,7 @@ onEveryEngine("a database that is full", (fixture) => {
     expect(scene.troubles).toContainEqual(expect.objectContaining({ during: "alerting" }));
   });
 
-  it("says that the list is incomplete if the scan cannot store what it finds", async () => {
+  it("marks the lock list as incomplete if the scan can't store its results", async () => {
     const scene = await startScene(fixture);
     await scene.addOtherKeys(40_000);
     await scene.locks().acquire("report", FOR_A_DAY);

@@ -14,11 +14,11 @@ async function readComplete(scene: Scene) {
   return /^holdfast_locks_complete\{tenant=""\} (\d)$/m.exec(text)?.[1];
 }
 
-onEveryEngine("a stuck holder that may be hidden", (fixture) => {
+onEveryEngine("long-hold checks on shared locks that can't all be inspected", (fixture) => {
   it.each([
     { what: "101 holders", locks: 1, holders: 101 },
     { what: "51 shared locks", locks: 51, holders: 2 },
-  ])("by $what makes the metrics and the log say so, while it lasts", async ({ locks, holders }) => {
+  ])("metrics and the log report an incomplete check for as long as there are $what", async ({ locks, holders }) => {
     const scene = await startScene(fixture);
     for (let i = 0; i < locks; i++) await addHolders(scene, `pool-${i}`, holders);
     await scene.minutes(1);
@@ -31,14 +31,14 @@ onEveryEngine("a stuck holder that may be hidden", (fixture) => {
     expect([await readComplete(scene), scene.troubles.length]).toEqual(["1", 1]);
   });
 
-  it("is not claimed for 100 holders and 50 shared locks", async () => {
+  it("the check is complete with up to 100 holders per lock and 50 shared locks", async () => {
     const scene = await startScene(fixture);
     for (let i = 0; i < 50; i++) await addHolders(scene, `pool-${i}`, i === 0 ? 100 : 2);
     await scene.minutes(1);
     expect([await readComplete(scene), scene.troubles]).toEqual(["1", []]);
   });
 
-  it("is not resolved while its lock cannot be inspected, although other alerts are", async () => {
+  it("an alert stays open while its lock can't be inspected, but other alerts are still resolved", async () => {
     const scene = await startScene(fixture);
     await addHolders(scene, "stuck", 1, FOR_A_DAY);
     const report = await scene.locks().acquire("report", FOR_A_DAY);

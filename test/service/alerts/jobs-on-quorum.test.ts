@@ -48,8 +48,8 @@ async function startOnQuorum(fixture: Fixture, { nodeCount = 3, otherKeys = 0 } 
   };
 }
 
-onEveryEngine("a job whose lock is on the nodes of a quorum", (fixture) => {
-  it("is running while it holds the lock, and has crashed once the lock has ended", async () => {
+onEveryEngine("monitoring jobs whose locks are stored on a quorum", (fixture) => {
+  it("reports a job as running while it holds its lock, and as crashed after the lock expires", async () => {
     const { scene, begin, kill } = await startOnQuorum(fixture);
     onTestFinished(kill);
     await begin("backup");
@@ -69,7 +69,7 @@ onEveryEngine("a job whose lock is on the nodes of a quorum", (fixture) => {
     expect((await runAgain()).json).toEqual({ state: "reopened" });
   });
 
-  it("is read together with the others, in fewer than 50 requests", async () => {
+  it("each endpoint makes fewer than 50 database requests with 20 running jobs", async () => {
     const { scene, begin, kill } = await startOnQuorum(fixture);
     onTestFinished(kill);
     for (let i = 0; i < 20; i++) await begin(`import-${i}`);
@@ -85,7 +85,7 @@ onEveryEngine("a job whose lock is on the nodes of a quorum", (fixture) => {
   it.each([
     { nodeCount: 3, otherKeys: 80_000 },
     { nodeCount: 5, otherKeys: 40_000 },
-  ])("leaves a check below 50 requests while it scans $nodeCount large nodes", async (size) => {
+  ])("an alert check makes fewer than 50 requests while scanning $nodeCount nodes with many keys", async (size) => {
     const { scene, begin, kill } = await startOnQuorum(fixture, size);
     onTestFinished(kill);
     await begin("import");

@@ -5,11 +5,11 @@ import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./fixture.ts";
 const SORTED = "/v1/locks?sort=name";
 const names = ({ json }: { json: { locks: { name: string }[] } }) => json.locks.map(({ name }) => name);
 
-onEveryEngine("a database with many other keys", (fixture) => {
+onEveryEngine("the lock service on a database with many unrelated keys", (fixture) => {
   const withoutAlerts = { alerts: undefined } as object;
 
   it.each([{}, { history: false } as const])(
-    "a lock of the service is listed without a scan, with %j",
+    "lists a lock acquired through the service without another scan (options: %j)",
     async (options) => {
       const scene = await startScene(fixture, { ...withoutAlerts, ...options });
       await scene.addOtherKeys(40_000);
@@ -21,7 +21,7 @@ onEveryEngine("a database with many other keys", (fixture) => {
     },
   );
 
-  it("a lock that an SDK takes is listed after the next scan, and the list says how old the scan is", async () => {
+  it("lists a lock acquired directly with the SDK after the next scan, and reports the scan time", async () => {
     const scene = await startScene(fixture, withoutAlerts);
     await scene.addOtherKeys(40_000);
     const { scannedAt } = (await scene.call("GET", SORTED)).json;
@@ -34,7 +34,7 @@ onEveryEngine("a database with many other keys", (fixture) => {
     expect(later.json.scannedAt).toBeGreaterThan(scannedAt);
   });
 
-  it("names leave the index when their locks are no longer used, and held ones stay", async () => {
+  it("removes unused locks from the index and keeps held ones", async () => {
     const scene = await startScene(fixture, withoutAlerts);
     await scene.addOtherKeys(40_000);
     await scene.call("POST", "/v1/locks/short/acquire", { body: { ttlMs: 1000 } });
@@ -47,7 +47,7 @@ onEveryEngine("a database with many other keys", (fixture) => {
     expect(await fixture.gateway.command("PTTL", index)).toBeGreaterThan(0);
   });
 
-  it("metrics, lists and the log say that locks are missing until the scan has covered it", async () => {
+  it("reports incomplete results in metrics, lists, and the log until the first scan finishes", async () => {
     const scene = await startScene(fixture);
     await scene.addOtherKeys(700_000);
     for (let i = 0; i < 20; i++) await scene.locks().acquire(`direct-${i}`, FOR_A_DAY);
@@ -65,7 +65,7 @@ onEveryEngine("a database with many other keys", (fixture) => {
     expect(text).toContain('holdfast_locks_held{tenant=""} 20');
   }, 120_000);
 
-  it("instances that look at the same moment scan once", async () => {
+  it("scans only once if several instances list locks concurrently", async () => {
     const scene = await startScene(fixture, withoutAlerts);
     await scene.addOtherKeys(40_000);
     await scene.call("GET", SORTED);
@@ -77,7 +77,7 @@ onEveryEngine("a database with many other keys", (fixture) => {
     expect(scene.count("SCAN")).toBeLessThanOrEqual(2 * onePass + 1);
   });
 
-  it("a list without an order has a lock that an SDK has just taken, on one page", async () => {
+  it("includes a lock just acquired with the SDK in a single-page unsorted list", async () => {
     const scene = await startScene(fixture, withoutAlerts);
     await scene.addOtherKeys(100_000);
     await scene.call("GET", SORTED);
@@ -86,7 +86,7 @@ onEveryEngine("a database with many other keys", (fixture) => {
     expect([names(page), page.json.cursor]).toEqual([["direct"], undefined]);
   });
 
-  it("a request that has waited long leaves the check of alerts to the next one", async () => {
+  it("defers the alert check to the next request if the current one waited a long time for a lock", async () => {
     const scene = await startScene(fixture);
     await scene.addOtherKeys(40_000);
     await scene.locks().acquire("busy", { ...FOR_A_DAY, ttlMs: MINUTE_MS });
@@ -96,7 +96,7 @@ onEveryEngine("a database with many other keys", (fixture) => {
     expect(scene.count("SCAN")).toBeGreaterThan(0);
   });
 
-  it("three instances scan no more than one step in two minutes together", async () => {
+  it("averages at most about one SCAN call every two minutes across three instances", async () => {
     const scene = await startScene(fixture);
     await scene.addOtherKeys(40_000);
     const instances = [scene.call, scene.startInstance(), scene.startInstance()];

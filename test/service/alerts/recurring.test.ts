@@ -4,8 +4,8 @@ import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./fixture.ts";
 
-onEveryEngine("alerts that come again", (fixture) => {
-  it.each([1, 3])("a shared hold is resolved beside %i others, and the next is reported", async (count) => {
+onEveryEngine("alerts for recurring problems", (fixture) => {
+  it.each([1, 3])("a semaphore's long-hold alert is resolved while %i newer holders remain, and their long hold is reported", async (count) => {
     const scene = await startScene(fixture);
     const pool = scene.locks().semaphore("pool", { permits: 20 });
     const first = await pool.acquire({ ...FOR_A_DAY, metadata: { host: "stuck-1" } });
@@ -20,7 +20,7 @@ onEveryEngine("alerts that come again", (fixture) => {
     expect(scene.alerts.map(({ text }) => /stuck-\d/.exec(text)?.[0])).toEqual(["stuck-1", "stuck-2"]);
   });
 
-  it("each shared hold has its own id, since receivers drop a message whose id they know", async () => {
+  it("successive long holds of a semaphore get different alert IDs, so receivers don't drop them as duplicates", async () => {
     const scene = await startScene(fixture);
     for (let i = 0; i < 2; i++) {
       const lease = await scene.locks().semaphore("pool", { permits: 20 }).acquire(FOR_A_DAY);
@@ -34,7 +34,7 @@ onEveryEngine("alerts that come again", (fixture) => {
     expect(scene.resolved.map(({ id }) => id)).toEqual(ids);
   });
 
-  it("a job that runs at every check is resolved by a success, and its next failure is reported", async () => {
+  it("a success resolves a job's alert even if it's running at every check, and its next failure is reported", async () => {
     const scene = await startScene(fixture);
     await scene.fail("sync");
     await scene.minutes(1);
@@ -50,7 +50,7 @@ onEveryEngine("alerts that come again", (fixture) => {
   });
 
   it.each([0, 14])(
-    "a job that keeps crashing and running is reported, with %i skips a run",
+    "a job that crashes on every run gets one alert, with %i skipped deliveries per run",
     async (skips) => {
       const scene = await startScene(fixture);
       /** Starts a run whose process never reaches the database again. */
@@ -87,7 +87,7 @@ onEveryEngine("alerts that come again", (fixture) => {
     },
   );
 
-  it("a long wait keeps its id in each retry, however long the database takes to answer", async () => {
+  it("a long-wait alert keeps the same webhook-id across retries, even if database latency varies", async () => {
     const scene = await startScene(fixture);
     await scene.locks().acquire("report", FOR_A_DAY);
     const stop = new AbortController();

@@ -45,8 +45,8 @@ async function start(fixture: Fixture, more: Partial<LockServiceOptions> = {}) {
 
 const near = (time: number) => expect.closeTo(time, -2);
 
-onEveryEngine("while a lease is being renewed", (fixture) => {
-  it("the crash of its holder is reported at the next check, with the lease's last end", async () => {
+onEveryEngine("expiry detection while the service is renewing a lease", (fixture) => {
+  it("reports the holder's crash at the next alert check, with the lease's final expiry time", async () => {
     const scene = await start(fixture);
     const editor = await hold(scene.call, "document");
     await editor.renewFor(3 * MINUTE_MS + 20_000);
@@ -56,7 +56,7 @@ onEveryEngine("while a lease is being renewed", (fixture) => {
     expect(scene.alerts).toMatchObject([{ rule: "loss", name: "document" }]);
   });
 
-  it("another instance knows its end to 30 seconds, even hours after the crash", async () => {
+  it("another instance reports the expiry time to within 30 seconds, even hours after the crash", async () => {
     const scene = await start(fixture);
     const editor = await hold(scene.call, "document");
     await editor.renewFor(3 * MINUTE_MS + 20_000);
@@ -68,7 +68,7 @@ onEveryEngine("while a lease is being renewed", (fixture) => {
     expect(earlyMs).toBeLessThan(30_000);
   });
 
-  it("the crashes of other holders are found as soon as ever, whether they renewed or not", async () => {
+  it("detects other leases' expiries without extra delay, whether or not they were renewed", async () => {
     const scene = await start(fixture);
     const editor = await hold(scene.call, "document");
     const renewed = await hold(scene.call, "renewed");
@@ -80,7 +80,7 @@ onEveryEngine("while a lease is being renewed", (fixture) => {
     expect(scene.expired.slice(1)).toMatchObject([{ name: "unrenewed", at: near(unrenewed.expiresAt) }]);
   });
 
-  it("a lease that another instance has granted is reported at the next check after its end", async () => {
+  it("reports a lease granted by another instance at the first alert check after it expires", async () => {
     const scene = await start(fixture);
     const editor = await hold(scene.call, "document");
     await editor.renewFor(3 * MINUTE_MS);
@@ -89,7 +89,7 @@ onEveryEngine("while a lease is being renewed", (fixture) => {
     expect(scene.alerts).toMatchObject([{ rule: "loss", name: "report" }]);
   });
 
-  it("a history that is kept for a minute does not forget it", async () => {
+  it("reports the expiry even if the lease was held for longer than history.keepMs", async () => {
     const scene = await start(fixture, { history: { keepMs: MINUTE_MS } });
     const editor = await hold(scene.call, "document");
     await editor.renewFor(3 * MINUTE_MS);
@@ -98,7 +98,7 @@ onEveryEngine("while a lease is being renewed", (fixture) => {
     expect(scene.expired).toMatchObject([{ name: "document", at: near(editor.expiresAt) }]);
   });
 
-  it("its end does not count for a later lease of the same attempt", async () => {
+  it("doesn't apply a released lease's expiry time to a later lease with the same attemptId", async () => {
     const scene = await start(fixture);
     const first = await hold(scene.call, "document", 60 * MINUTE_MS);
     await first.renewFor(MINUTE_MS);

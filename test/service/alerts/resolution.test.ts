@@ -4,8 +4,8 @@ import { MINUTE_MS, sleep, startScene } from "./fixture.ts";
 
 const DAY_MS = 86_400_000;
 
-onEveryEngine("an alert about a job", (fixture) => {
-  it("is sent once, although it stays open for more than a month", async () => {
+onEveryEngine("a failed-job alert", (fixture) => {
+  it("is sent only once, even if it stays open for more than a month", async () => {
     const scene = await startScene(fixture);
     const job = { job: "backup", occurrence: "first", keepForMs: 100 * DAY_MS, throwOnFailure: false };
     await scene.cron().run(job, () => Promise.reject(new Error("no space left")));
@@ -16,7 +16,7 @@ onEveryEngine("an alert about a job", (fixture) => {
     expect([scene.alerts.length, scene.resolved.length]).toEqual([1, 0]);
   });
 
-  it("ends without the word Resolved if the job is removed", async () => {
+  it('closes with "No longer watched" instead of "Resolved" if the job is removed', async () => {
     const scene = await startScene(fixture);
     await scene.fail("backup");
     await scene.minutes(1);
@@ -27,7 +27,7 @@ onEveryEngine("an alert about a job", (fixture) => {
     ]);
   });
 
-  it("stays open if the job has succeeded, but has failed again before it was read", async () => {
+  it("stays open if the job succeeds and then fails again before the next check", async () => {
     const scene = await startScene(fixture);
     await scene.fail("backup");
     await scene.minutes(1);
@@ -37,7 +37,7 @@ onEveryEngine("an alert about a job", (fixture) => {
     expect([scene.alerts.length, scene.resolved.length]).toEqual([1, 0]);
   });
 
-  it("follows 15 minutes after one about more than 20 jobs, and no later", async () => {
+  it("is delayed until 15 minutes after a grouped alert about more than 20 jobs", async () => {
     const scene = await startScene(fixture);
     await scene.minutes(4);
     for (let i = 0; i < 21; i++) await scene.fail(`job-${i}`);
@@ -49,7 +49,7 @@ onEveryEngine("an alert about a job", (fixture) => {
     expect(scene.alerts.slice(1)).toMatchObject([{ name: "backup" }]);
   });
 
-  it("has a crash, although an overlapping run that began before it has succeeded", async () => {
+  it("reports a crashed run even if an overlapping run that started earlier succeeds", async () => {
     const scene = await startScene(fixture);
     const job = { job: "sync", overlap: "allow" } as const;
     await scene.cron().run({ ...job, occurrence: "first" }, async () => {
@@ -68,7 +68,7 @@ onEveryEngine("an alert about a job", (fixture) => {
     expect(scene.resolved).toMatchObject([{ text: expect.stringMatching(/^Resolved/) }]);
   });
 
-  it("has a crash behind a running run and skipped deliveries, like the API and the SDK", async () => {
+  it("reports a crash that's followed by an active run and skipped deliveries, as do the API and SDK", async () => {
     const scene = await startScene(fixture);
     const job = { job: "sync", overlap: "allow", schedule: "* * * * *" } as const;
     await scene.crash({ ...job, occurrence: "first" });
@@ -88,7 +88,7 @@ onEveryEngine("an alert about a job", (fixture) => {
     });
   });
 
-  it("has a crash that the history has dropped, like the lists of the API and the SDK", async () => {
+  it("reports a crash that's no longer in the job's history, as do the API and SDK job lists", async () => {
     const scene = await startScene(fixture);
     await scene.crash({ job: "sync", occurrence: "first" });
     await sleep(MINUTE_MS);

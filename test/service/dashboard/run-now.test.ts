@@ -9,7 +9,7 @@ import { onRealEngine, TOKEN } from "../../support/fixture.ts";
 // "Run again" derives a command from the run's record. These tests record runs through the real callers, then execute
 // that command.
 
-onRealEngine("the way to run a job now", (f) => {
+onRealEngine(`the command that the dashboard's "Run again" dialog suggests`, (f) => {
   const cli = commandLine(() => f.gateway);
   const CRON_SECRET = "0123456789abcdef";
   const YEARLY = "0 0 1 1 *";
@@ -29,7 +29,7 @@ onRealEngine("the way to run a job now", (f) => {
   it.each([
     ["--occurrence", "ann's"],
     ["--schedule", YEARLY],
-  ])("is the command line for a job of holdfast run %s", async (...which) => {
+  ])("reruns a failed job that was started by `holdfast run` with %s", async (...which) => {
     const job = f.name();
     const scheduled = (command: string) => cli.run(["run", "--job", job, ...which, "--", command]);
     await scheduled("false");
@@ -55,14 +55,14 @@ onRealEngine("the way to run a job now", (f) => {
   it.each([
     ["a cron job", { "x-vercel-cron-schedule": YEARLY }, {}],
     ["a schedule", schedule("2025-01-01T00:00:00Z"), {}],
-    ["a schedule with metadata of its own", schedule("2025-01-01T00:00:00Z"), { metadata: { version: 1 } }],
-    ["a schedule in a zone that the wrapper does not know", schedule("2024-12-31T23:00:00Z"), {}],
+    ["a schedule with custom metadata", schedule("2025-01-01T00:00:00Z"), { metadata: { version: 1 } }],
+    ["a schedule in a time zone unknown to vercelCron", schedule("2024-12-31T23:00:00Z"), {}],
     [
       "a schedule in a namespace",
       { ...schedule("2025-01-01T00:00:00Z"), "x-vercel-schedule-namespace": "eu" },
       {},
     ],
-  ])("is a call that runs the failed occurrence of %s on Vercel, and no other", async (_, fired, options) => {
+  ])("on Vercel, reruns only the failed occurrence of %s", async (_, fired, options) => {
     using _log = vi.spyOn(console, "error").mockImplementation(() => {});
     const job = f.name();
     const work = vi.fn().mockImplementationOnce(fails("down")).mockImplementationOnce(fails("still down"));
@@ -82,7 +82,7 @@ onRealEngine("the way to run a job now", (f) => {
   it.each([
     ["first", 0],
     ["second", 1],
-  ])("is a call that runs the failed %s of two simultaneous triggers on Cloudflare", async (_, failing) => {
+  ])("on Cloudflare, reruns only the %s of two simultaneous triggers if that one failed", async (_, failing) => {
     const job = f.name();
     const scheduledTime = Math.floor(Date.now() / 3_600_000) * 3_600_000;
     const deliverBoth = async (workOf: (trigger: number) => () => unknown) => {
@@ -102,7 +102,7 @@ onRealEngine("the way to run a job now", (f) => {
   });
 
   it.each([{}, { host: "web-1" }])(
-    "is a call in the app for a client with the options %j",
+    "is a cron.run() call for a job that was run by createCron with the options %j",
     async (options) => {
       const job = f.name();
       await createCron({ env: env(), ...options }).run({ job, occurrence: "1" }, () => {});

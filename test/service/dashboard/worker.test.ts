@@ -62,7 +62,7 @@ async function ask(variables: object, path: string, body?: object, more: Request
   return { status: answer.status, headers: answer.headers, json: await answer.json().catch(() => {}) };
 }
 
-test("a cron trigger checks alerts like a request does", async () => {
+test("a cron trigger makes the Worker check for alerts and send them", async () => {
   await ask({}, "/v1/locks/alerted/acquire", { waitMs: 0 });
   await ask({}, "/v1/locks/alerted", { reason: "stuck" }, { method: "DELETE" });
   await fetch(`${worker.url}/cdn-cgi/local/scheduled`);
@@ -70,7 +70,7 @@ test("a cron trigger checks alerts like a request does", async () => {
 });
 
 test.each(["UPSTASH_REDIS_REST_URL", "UPSTASH_REDIS_REST_TOKEN", "HOLDFAST_API_KEY"])(
-  "503 with the name of the missing variable %s, on every path",
+  "the service returns a 503 that names %s if that variable is missing or blank",
   async (variable) => {
     for (const value of [undefined, "", " \n", 7])
       for (const path of ["/healthz", "/v1/locks/a"])
@@ -106,13 +106,13 @@ test.each([
   ["HOLDFAST_JWT", "{}"],
   ["HOLDFAST_JWT", "[null]"],
   ["HOLDFAST_JWT", '[{"algorithms":["HS256"]}]'],
-])("503 with the name of %s if it is %j", async (variable, value) => {
+])("the service returns a 503 that names %s if it has the invalid value %j", async (variable, value) => {
   const { status, json } = await ask({ [variable]: value }, "/v1/locks/a");
   expect([status, json.code, json.detail]).toEqual([503, "misconfigured", expect.stringContaining(variable)]);
   expect(JSON.stringify(json)).not.toContain(value);
 });
 
-test("namespaces separate deployments, and blanks around a value are ignored", async () => {
+test("HOLDFAST_NAMESPACE isolates deployments, and whitespace around variable values is ignored", async () => {
   const other = {
     HOLDFAST_NAMESPACE: "other",
     HOLDFAST_ALLOWED_ORIGINS: "https://app.example, https://admin.example:8443\n",
@@ -126,7 +126,7 @@ test("namespaces separate deployments, and blanks around a value are ignored", a
   expect([await acquire({}), await acquire(other), await acquire(other)]).toEqual([200, 200, 409]);
 });
 
-test("HOLDFAST_LOGS: a line of JSON per request, unless it is off", async () => {
+test("the service logs one JSON line per request unless HOLDFAST_LOGS is off", async () => {
   const log = vi.spyOn(console, "log").mockImplementation(() => {});
   await ask({}, "/v1/locks/logged");
   expect(log).not.toHaveBeenCalled();
@@ -137,7 +137,7 @@ test("HOLDFAST_LOGS: a line of JSON per request, unless it is off", async () => 
   log.mockRestore();
 });
 
-test("HOLDFAST_HISTORY: off, or the number of stored events", async () => {
+test("HOLDFAST_HISTORY turns lock history off or limits how much is kept", async () => {
   const kept = async (variables: object) => {
     await ask(variables, "/v1/locks/kept/acquire", { waitMs: 0, ttlMs: 10 });
     return (await ask({}, "/v1/history?name=kept")).json.events;
@@ -148,7 +148,7 @@ test("HOLDFAST_HISTORY: off, or the number of stored events", async () => {
   expect((await ask(few, "/v1/overview?minutes=11")).json.complete).toBe(false);
 });
 
-test("P4 a disconnect cancels the request, also if its body had no length", async () => {
+test("P4 a client disconnect cancels a waiting acquire, even if the request body had no Content-Length", async () => {
   await ask({}, "/v1/locks/left/acquire", { waitMs: 0 });
   const waiting = (many: number) =>
     vi.waitFor(async () => expect((await ask({}, "/v1/locks/left")).json.waiting).toBe(many), 5000);
@@ -171,14 +171,14 @@ const acquire = (body: BodyInit) =>
     duplex: "half",
   } as RequestInit);
 
-test("a body must be JSON in UTF-8", async () => {
+test("the Worker returns 400 malformed-json if the body isn't valid UTF-8 JSON", async () => {
   for (const body of ["{", " ", "\u0000", new Uint8Array([0x7b, 0x22, 0xff, 0x22, 0x3a, 0x31, 0x7d])]) {
     const answer = await acquire(body);
     expect([answer.status, await answer.json()]).toMatchObject([400, { code: "malformed-json" }]);
   }
 });
 
-test("16 KiB are accepted, and one byte more is 413, with and without Content-Length", async () => {
+test("the Worker accepts a 16 KiB body and returns 413 for one byte more, with or without Content-Length", async () => {
   const sized = (length: number) => `{"waitMs":0${" ".repeat(length - 12)}}`;
   for (const wrap of [(body: string) => body, (body: string) => new Blob([body]).stream()]) {
     expect((await acquire(wrap(sized(16_384)))).status).toBe(200);
@@ -186,7 +186,7 @@ test("16 KiB are accepted, and one byte more is 413, with and without Content-Le
   }
 });
 
-test("tokens are verified with a secret and with fetched public keys, also in concurrent requests", async () => {
+test("the Worker verifies JWTs with a shared secret or fetched public keys in concurrent requests", async () => {
   const claims = { aud: "locks", sub: "ann", scope: "locks:read", exp: Math.floor(Date.now() / 1000) + 60 };
   const tokens = [
     await sign({ ...claims, iss: "https://login.example/" }, SECRET, "HS256"),
@@ -203,7 +203,7 @@ test("tokens are verified with a secret and with fetched public keys, also in co
 test.each([
   ["/", "Holdfast"],
   ["/docs", "Holdfast API"],
-])("%s is a page that needs no key and has the security headers of pages", async (path, title) => {
+])("the page at %s is served without an API key and with security headers", async (path, title) => {
   const answer = await fetch(worker.url + path);
   expect(answer.status).toBe(200);
   expect(Object.fromEntries(answer.headers)).toMatchObject({
@@ -223,7 +223,7 @@ test.each([
   expect(await answer.text()).toContain(`<title>${title}</title>`);
 });
 
-test("only files that the pages use are served", async () => {
+test("the Worker serves the dashboard's script with immutable caching and returns 404 for other file paths", async () => {
   const page = await (await fetch(worker.url)).text();
   const script = await fetch(worker.url + /src="\.(\/assets\/dashboard-[\w-]+\.js)"/.exec(page)?.[1]);
   expect(script.status).toBe(200);

@@ -16,7 +16,7 @@ const LIMIT = { timeout: 240_000 };
 
 type Play = (scene: Scene, draw: (label: string) => Random, until: number) => Promise<Subject | Subject[]>[];
 
-onEveryEngine("alerts say what a person would say who saw", (fixture) => {
+onEveryEngine("alerts for randomly generated histories", (fixture) => {
   async function compare(seed: number, play: Play): Promise<void> {
     const draw = (label: string) => createRandom(seed, label);
     // Wait out renewals and retries from the previous seed's killed processes.
@@ -33,7 +33,7 @@ onEveryEngine("alerts say what a person would say who saw", (fixture) => {
     expect(received.length).toBeGreaterThan(0);
   }
 
-  it.each(SEEDS)("every run of jobs, with seed %i", LIMIT, (seed) =>
+  it.each(SEEDS)("job alerts match the reference model (seed %i)", LIMIT, (seed) =>
     compare(seed, (scene, draw, until) => [
       playSerialJob(scene, "sync", draw("sync"), until),
       playSerialJob(scene, "import", draw("import"), until),
@@ -42,7 +42,7 @@ onEveryEngine("alerts say what a person would say who saw", (fixture) => {
     ]),
   );
 
-  it.each(SEEDS)("every hold and wait of locks, with seed %i", LIMIT, (seed) =>
+  it.each(SEEDS)("long-hold and long-wait alerts match the reference model (seed %i)", LIMIT, (seed) =>
     compare(seed, (scene, draw, until) =>
       (["mutex", "semaphore", "readwrite"] as const).map((kind) => playLock(scene, kind, draw(kind), until)),
     ),

@@ -3,13 +3,13 @@ import { OPERATOR, SOON, test } from "../fixture.ts";
 
 // Signing in, and what each kind of key can use.
 
-test("a wrong key is refused and not stored", async ({ visit, page }) => {
+test("signing in with an invalid API key shows an error and doesn't store the key", async ({ visit, page }) => {
   await visit.signIn({ key: "hf_not-a-key-of-this-service" });
   await page.getByText("This API key isn't valid for this service.").waitFor();
   expect(await page.evaluate(() => sessionStorage.length + localStorage.length)).toBe(0);
 });
 
-test("the key is sent in a header only, and kept until signing out", async ({ visit, page }) => {
+test("the API key is sent only in the Authorization header and is stored until sign-out", async ({ visit, page }) => {
   await visit.signIn();
   const { requests } = visit;
   await page.getByRole("heading", { name: "Locks" }).waitFor();
@@ -29,7 +29,7 @@ test("the key is sent in a header only, and kept until signing out", async ({ vi
   await page.getByLabel("API key").waitFor();
 });
 
-test("a key sees what its scopes allow, and which one it lacks", async ({ scene, visit, page }) => {
+test("the dashboard shows only what the API key's scopes allow and names the missing scope", async ({ scene, visit, page }) => {
   const lease = await scene.acquire("read-only");
   await visit.signIn(await scene.makeKey("locks:acquire"));
   await page.getByText("Your key doesn't have permission to read locks.").waitFor();
@@ -46,7 +46,7 @@ test("a key sees what its scopes allow, and which one it lacks", async ({ scene,
   await page.getByText("Your key doesn't have permission to manage keys").waitFor();
 });
 
-test("the session ends when its key is refused", async ({ scene, visit, page }) => {
+test("the user is signed out if the service rejects the API key with a 401", async ({ scene, visit, page }) => {
   await visit.signIn();
   await page.getByRole("heading", { name: "Locks" }).waitFor();
   const { json } = await scene.call("GET", "/v1/me", undefined, "hf_revoked-meanwhile-by-somebody");
@@ -56,7 +56,7 @@ test("the session ends when its key is refused", async ({ scene, visit, page }) 
   expect(await page.evaluate(() => sessionStorage.length)).toBe(0);
 });
 
-test("keys are created, shown once, revoked and audited", async ({ scene, visit, page }) => {
+test("an operator can create an API key, see it once, revoke it, and find the revocation in the audit log", async ({ scene, visit, page }) => {
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   await visit.signIn();
   await page.getByRole("link", { name: "Keys" }).click();

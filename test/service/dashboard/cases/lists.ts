@@ -18,7 +18,7 @@ const HOSTILE = [
 
 // Lists that are empty or very long, and names that try to inject markup.
 
-test("a tenant without locks or jobs sees how to create one", async ({ visit, page }) => {
+test("a tenant with no locks or jobs sees empty states, with sample code for creating a job", async ({ visit, page }) => {
   await visit.signIn({ tenant: "nobody" });
   await page.getByText("No locks are in use.").waitFor();
   await page.getByText("Tenant nobody").waitFor();
@@ -29,7 +29,7 @@ test("a tenant without locks or jobs sees how to create one", async ({ visit, pa
   await visit.look("jobs-empty");
 });
 
-test("a tab that is not used slows down and says so, until it is used again", async ({ visit, page }) => {
+test("an idle tab polls less often and shows a notice until the user is active again", async ({ visit, page }) => {
   await page.clock.install();
   await visit.signIn({ tenant: "unused" });
   await page.getByText("Live", { exact: true }).waitFor();
@@ -53,7 +53,7 @@ test("a tab that is not used slows down and says so, until it is used again", as
   expect(await page.getByText(/This tab is idle/).count()).toBe(0);
 });
 
-test("the link of an alert leads the operator to its tenant", async ({ scene, visit, page }) => {
+test("an alert's link opens the lock's page in the correct tenant", async ({ scene, visit, page }) => {
   await scene.beside("linked").acquire("report", { ttlMs: 600_000 });
   await visit.signIn();
   await visit.goto("#/locks/report?tenant=linked");
@@ -61,7 +61,7 @@ test("the link of an alert leads the operator to its tenant", async ({ scene, vi
   await page.getByText("Held", { exact: true }).first().waitFor();
 });
 
-test("only the visible rows of 5,000 locks are loaded", async ({ scene, visit, page }) => {
+test("the lock list loads 5,000 locks one page at a time, and doesn't poll while the tab is hidden", async ({ scene, visit, page }) => {
   const locks = scene.beside("crowd");
   for (let from = 0; from < MANY; from += AT_ONCE) {
     const some = Array.from(
@@ -121,7 +121,7 @@ test("only the visible rows of 5,000 locks are loaded", async ({ scene, visit, p
   }
 });
 
-test("names are always shown as text, in the table and on their page", async ({ scene, visit, page }) => {
+test("lock names with HTML or control characters are shown as plain text in the list and on the lock's page", async ({ scene, visit, page }) => {
   const metadata = { html: "<img src=x onerror=alert(4)>", bidi: "\u202eabc", long: "m".repeat(900) };
   for (const [name] of HOSTILE) await scene.acquire(name, { metadata });
   // URLs cannot contain an unpaired surrogate, so only the SDK can lock this name, and it has no page.

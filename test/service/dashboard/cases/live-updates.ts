@@ -16,7 +16,7 @@ test("a lock appears when acquired, and disappears when released", async ({ scen
   await row.waitFor({ state: "detached" });
 });
 
-test("updates stay live on a database without event streams, and resume after it restarts", async ({
+test("live updates work on a database without event streams and resume after a database outage", async ({
   scene,
   visit,
   page,
@@ -33,7 +33,7 @@ test("updates stay live on a database without event streams, and resume after it
   await live.waitFor();
 });
 
-test("the queue says whose key waits", async ({ scene, visit, page }) => {
+test("a lock's queue shows the label of each waiter's API key", async ({ scene, visit, page }) => {
   const { owner } = await scene.acquire("queue:named");
   const { key } = (await scene.call("POST", "/v1/keys", { label: "importer", scopes: ["locks:acquire"] }))
     .json;
@@ -48,7 +48,7 @@ test("the queue says whose key waits", async ({ scene, visit, page }) => {
   await turn;
 });
 
-test("a waiter moves up in the queue, and its hold is in the timeline", async ({ scene, visit, page }) => {
+test("when a lock is released, its page moves waiters up the queue and adds the new holder to the timeline", async ({ scene, visit, page }) => {
   const first = await scene.acquire("queue:1");
   const second = scene.acquire("queue:1", { waitMs: 20_000, metadata: "second" });
   second.catch(() => {});
@@ -74,7 +74,7 @@ test("a waiter moves up in the queue, and its hold is in the timeline", async ({
   await page.locator(".facts").getByText("empty").waitFor();
 });
 
-test("breaking a lock needs a confirmation, and its reason is stored", async ({ scene, visit, page }) => {
+test("force-releasing a lock requires confirmation and records the reason in the history and audit log", async ({ scene, visit, page }) => {
   await scene.acquire("stuck");
   await visit.signIn({ at: "/#/locks/stuck" });
   await page.getByRole("button", { name: "Force release…" }).click();
@@ -98,7 +98,7 @@ test("breaking a lock needs a confirmation, and its reason is stored", async ({ 
   await visit.look("audit-phone");
 });
 
-test("it reports a lost network, and catches up afterwards", async ({ scene, visit, page }) => {
+test('the dashboard shows "Offline" when the network is down and catches up after reconnecting', async ({ scene, visit, page }) => {
   const lease = await scene.acquire("away");
   await visit.signIn({ at: "/#/locks/away" });
   await page.getByText("Live", { exact: true }).waitFor();
@@ -111,7 +111,7 @@ test("it reports a lost network, and catches up afterwards", async ({ scene, vis
   await page.getByText("No holder.").waitFor();
 });
 
-test("a broken stream continues after the last event", async ({ visit, page }) => {
+test("the dashboard reconnects an interrupted event stream with Last-Event-ID", async ({ visit, page }) => {
   const headers: (string | undefined)[] = [];
   let broken = false;
   await page.route("**/v1/events?name=taken-up", async (route) => {
@@ -128,7 +128,7 @@ test("a broken stream continues after the last event", async ({ visit, page }) =
   await page.getByText("Live", { exact: true }).waitFor();
 });
 
-test("the overview counts grants", async ({ visit, page }) => {
+test("the overview shows lock acquisition counts and keeps the selected period when the tenant changes", async ({ visit, page }) => {
   await visit.signIn();
   await page.getByRole("link", { name: "Overview" }).click();
   await page.getByRole("heading", { name: "Acquisitions per minute" }).waitFor();
@@ -150,7 +150,7 @@ test("the overview counts grants", async ({ visit, page }) => {
   await page.getByRole("button", { name: "6 h", pressed: true }).waitFor();
 });
 
-test("the overview and a lock's page show each node's state and vote", async ({ scene, visit, page }) => {
+test("the overview and a lock's page show each quorum node's state and vote", async ({ scene, visit, page }) => {
   await using service = await scene.overNodes();
   const taken = await service.call("POST", "/v1/locks/on-nodes/acquire", { waitMs: 0, ttlMs: 60_000 });
   expect(taken.status).toBe(200);

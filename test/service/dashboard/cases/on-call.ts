@@ -6,7 +6,7 @@ const WIDTHS = [1440, 1024, 390];
 
 // What an on-call engineer sees and does.
 
-test.for(WIDTHS)("at %i px, the first screens say what is wrong", async (width, { visit, page }) => {
+test.for(WIDTHS)("the lock and job pages show an incident's stuck locks and failed jobs at a width of %i px", async (width, { visit, page }) => {
   await page.setViewportSize({ width, height: 900 });
   await page.emulateMedia({ reducedMotion: "reduce", colorScheme: width === 1024 ? "dark" : "light" });
   await showNight(page);
@@ -75,7 +75,7 @@ test.for(WIDTHS)("at %i px, the first screens say what is wrong", async (width, 
   await visit.look(`night-job-${width}`);
 });
 
-test("a forced release ends only the lease that was shown", async ({ scene, visit, page }) => {
+test("force release doesn't end a newer lease than the one shown in the dialog", async ({ scene, visit, page }) => {
   const name = "shown-holder";
   const inspect = async () => (await scene.call("GET", `/v1/locks/${name}`)).json;
   const handOver = async (from: { owner: string }, host: string) => {
@@ -110,7 +110,7 @@ test("a forced release ends only the lease that was shown", async ({ scene, visi
   expect((await inspect()).holders).toMatchObject([{ fence: third.fence }]);
 });
 
-test("the search by holder shows what it has, and what it had", async ({ scene, visit, page }) => {
+test("searching by holder shows the locks it holds now and the locks it held before", async ({ scene, visit, page }) => {
   const metadata = { host: "build-9" };
   const done = await scene.acquire("by-holder:done", { metadata });
   await scene.call("POST", `/v1/locks/${done.name}/release`, { owner: done.owner, fence: done.fence });
@@ -126,7 +126,7 @@ test("the search by holder shows what it has, and what it had", async ({ scene, 
   expect(new URL(page.url()).hash).toBe("#/?holder=build-9");
 });
 
-test("a job that has succeeded can run again from its page", async ({ scene, visit, page }) => {
+test("an operator can allow a successful job to run again from the job's page", async ({ scene, visit, page }) => {
   const deliver = () => scene.cron("worker-1").run({ job: "bad-data", occurrence: "1" }, () => {});
   await deliver();
   await visit.signIn({ at: "/#/jobs/bad-data" });
@@ -140,7 +140,7 @@ test("a job that has succeeded can run again from its page", async ({ scene, vis
   expect((await deliver()).outcome).toBe("ran");
 });
 
-test("failed jobs can run again, many at once or one from its page", async ({ scene, visit, page }) => {
+test("an operator can allow failed jobs to run again, in bulk or from a job's page", async ({ scene, visit, page }) => {
   const cron = scene.cron("worker-1");
   const names = ["many:a", "many:b", "many:c"];
   const deliver = (job: string, work: () => void) =>

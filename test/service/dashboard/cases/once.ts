@@ -5,7 +5,7 @@ import { SOON, test } from "../fixture.ts";
 
 // Finding out why a webhook or request was skipped, and allowing it to run again.
 
-test("a key of once is found, shows its result as text on request, and is forgotten", async ({
+test("an operator can look up a `once` key, view its stored result as plain text, and clear it", async ({
   scene,
   visit,
   page,
@@ -41,7 +41,7 @@ test("a key of once is found, shows its result as text on request, and is forgot
     .toMatchObject({ action: "once-forgotten", target: `once:${key}`, reason: "no credits were added" });
 });
 
-test("a key that begins to run while the dialog is open is not forgotten", async ({ scene, visit, page }) => {
+test("a `once` key isn't cleared if it starts running while the confirmation dialog is open", async ({ scene, visit, page }) => {
   const once = createOnce({ store: scene.store });
   await expect(once("mail:7", () => Promise.reject(new Error("mailbox full")))).rejects.toThrow();
   await visit.signIn();
@@ -58,7 +58,7 @@ test("a key that begins to run while the dialog is open is not forgotten", async
   expect(await once.peek("mail:7")).toMatchObject({ state: "remembered" });
 });
 
-test("a request whose handler has thrown shows what its retry gets", async ({ scene, visit, page }) => {
+test("an idempotent request whose handler threw is shown as interrupted, with the 409 that a retry gets", async ({ scene, visit, page }) => {
   const handler = idempotent((_request: Request) => Promise.reject(new Error("no card reader")), {
     store: scene.store,
   });
@@ -72,7 +72,7 @@ test("a request whose handler has thrown shows what its retry gets", async ({ sc
   await visit.look("once-interrupted");
 });
 
-test("the last error of a key is readable, also after an empty line or a response that was not kept", async ({
+test("a `once` key's last error is shown, even if it starts with a blank line or comes from a 503 response", async ({
   scene,
   visit,
   page,
@@ -92,7 +92,7 @@ test("the last error of a key is readable, also after an empty line or a respons
   await expect.poll(error, SOON).toMatch(/^Error: .*response/);
 });
 
-test("a request is found without its caller leaving the tab, and only admins can forget it", async ({
+test("a read-only user can look up an idempotent request but not clear it, and the Caller value is never sent", async ({
   scene,
   visit,
   page,
