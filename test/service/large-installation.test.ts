@@ -81,7 +81,7 @@ test.each([
   ["/v1/keys", 10],
   ["/v1/keys?contains=team%2077", 10],
   ["/v1/audit", 10],
-])("%s reads less than %i kB of a large database, and its response is small", async (path, kB) => {
+])("GET %s reads under %i kB from a large database and returns a small response", async (path, kB) => {
   await service.gateway.meter.reset();
   const answer = await app.call("GET", path);
   const { requests, billedCommands, bytesOut } = await service.gateway.meter.read();

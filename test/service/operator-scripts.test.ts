@@ -36,7 +36,7 @@ function run(script: string, args: readonly string[], env: Record<string, string
 const keys = (args: string[], env = {}) =>
   run("keys", args, { HOLDFAST_URL: server.url, HOLDFAST_API_KEY: OPERATOR, ...env });
 
-test("an operator can create a key, list it without its secret, and revoke it", async () => {
+test("scripts/keys.ts creates an API key, lists it without its secret, and revokes it", async () => {
   const scope = ["--scope", "locks:acquire", "--scope", "locks:read"];
   const limits = ["--prefix", "tab:", "--max-ttl", "30s", "--rate", "100/1m", "--expires-in", "90d"];
   const made = await keys(["create", "--label", "web\u001b[2J", "--tenant", "acme", ...scope, ...limits]);
@@ -61,7 +61,7 @@ test("an operator can create a key, list it without its secret, and revoke it", 
   expect((await send(app, "GET", "/v1/me", { token })).status).toBe(401);
 });
 
-test("errors name the mistake, but never the key", async () => {
+test("scripts/keys.ts exits with code 1 and explains the error without printing the API key", async () => {
   const wrong: [string[], Record<string, string>, RegExp][] = [
     [["list"], { HOLDFAST_API_KEY: "" }, /Set HOLDFAST_API_KEY/],
     [["list"], { HOLDFAST_API_KEY: "a-wrong-key" }, /: 401: The API key is not valid/],
@@ -86,7 +86,7 @@ test("errors name the mistake, but never the key", async () => {
   }
 });
 
-test("the smoke test passes with a working service, and leaves no lock held", async () => {
+test("scripts/smoke.ts passes against a working service and leaves no lock held", async () => {
   const { code, stdout, stderr } = await run("smoke", [], {
     HOLDFAST_URL: `${server.url}/`,
     HOLDFAST_API_KEY: OPERATOR,
@@ -99,7 +99,7 @@ test("the smoke test passes with a working service, and leaves no lock held", as
   expect(locks.filter(({ used }) => used > 0)).toEqual([]);
 });
 
-test("the smoke test fails with the reason if the key is wrong or the service does not answer", async () => {
+test("scripts/smoke.ts exits with code 1 for a wrong key or unreachable service, and 2 if unconfigured", async () => {
   const wrong = await run("smoke", [], {
     HOLDFAST_URL: server.url,
     HOLDFAST_API_KEY: "a-wrong-key-of-the-smoke-test",

@@ -15,7 +15,7 @@ const SHARED = 10;
 const AWAY_MS = 2000;
 const SITE = new URL("../../dist/site/", import.meta.url);
 
-test("outages of the database and of the service cost no lease, no queue entry and no open page", async () => {
+test("leases, waiting clients, and an open dashboard survive a database outage and a service restart", async () => {
   await using redis = await startRedisServer({ args: ["--appendonly", "yes", "--appendfsync", "always"] });
   const database = await openDatabase(redis.url);
   const port = await freePort();

@@ -41,8 +41,8 @@ describe.each([
     expected: /certificate expired/,
     shown: /: the connection failed\.$/,
   },
-])("$failure is explained without the URL", ({ respond, expected, shown }) => {
-  test("for a JWKS, also during the pause before the next fetch", async () => {
+])("an outbound request that fails with $failure", ({ respond, expected, shown }) => {
+  test("returns 503 with the cause but not the URL for a JWKS fetch, including during the refetch cooldown", async () => {
     mockPeer(respond);
     const issuer = { issuer: "login", audience: "locks", algorithms: ["ES256" as const], prefixes: [""] };
     const caller = callerOf({ ...service.options(), jwt: [{ ...issuer, jwksUrl: PEER }] });
@@ -56,13 +56,13 @@ describe.each([
     caller.expectUntold(HOST, PATH, token);
   });
 
-  test("for a webhook", async () => {
+  test("reports the cause but not the URL for a webhook", async () => {
     const reason = await webhookTrouble(respond);
     expect(reason).toMatch(expected);
     expect(reason).not.toMatch(new RegExp(`${HOST}|${PATH}`));
   });
 
-  test("for the database", async () => {
+  test("returns 503 with the cause but not the URL or token for a database request", async () => {
     mockPeer(respond);
     const caller = callerOf({
       ...service.options(),
@@ -76,7 +76,7 @@ describe.each([
   });
 });
 
-describe("a certificate for another name", () => {
+describe("a database TLS certificate issued for a different hostname", () => {
   const code = "ERR_TLS_CERT_ALTNAME_INVALID";
   const cause = Object.assign(new Error("Host: peer. is not cert's CN: prod-redis"), { code });
   const database = (path: string) => ({ url: `https://${path}.${HOST}`, token: "the-databases-credential" });
@@ -87,7 +87,7 @@ describe("a certificate for another name", () => {
     ["/v1/keys", { redis: database("one") }],
     ["/v1/locks", { redis: database("one") }],
     ["/v1/locks/a", { nodes: ["one", "two", "three"].map(database) }],
-  ])("is logged, but %s returns only the code (%#)", async (path, databases) => {
+  ])("%s returns 503 with only the TLS error code, and the details are logged (%#)", async (path, databases) => {
     mockPeer(() => Promise.reject(new TypeError("fetch failed", { cause })));
     const reasons: unknown[] = [];
     const onEvent = (event: ServiceEvent) => void (event.type === "trouble" && reasons.push(event.reason));
@@ -102,7 +102,7 @@ describe("a certificate for another name", () => {
   });
 });
 
-test("an error page that never ends doesn't block alerts", async () => {
+test("the alert check finishes and reports the error if a webhook's error response never ends", async () => {
   expect(await webhookTrouble(async () => new Response(endless(), { status: 500 }))).toBe(
     "Webhook 1 returned HTTP 500: Cloudflare error 1101.",
   );

@@ -12,7 +12,7 @@ import { TOKEN } from "../support/fixture.ts";
 const MAX_TTL_MS = 60_000;
 const always = { times: Number.POSITIVE_INFINITY };
 
-onNodes("the lock service", 3, ({ nodes, name }) => {
+onNodes("the lock service on a quorum", 3, ({ nodes, name }) => {
   let database: Gateway;
   let options: LockServiceOptions;
   let app: Hono;
@@ -41,7 +41,7 @@ onNodes("the lock service", 3, ({ nodes, name }) => {
     send(app, method, path, { body, headers }, waitingFor(left));
   const post = (path: string, body: object) => call("POST", path, body);
 
-  it("waits for a lock while the request is open, and acquires several at once", async () => {
+  it("acquires several locks in one request, and grants one to a waiting request after their release", async () => {
     const [a, b] = [newLock(), newLock()];
     const names = [a.name, b.name];
     const { lease } = (await post("/v1/leases/acquire", { names, waitMs: 0 })).json;
@@ -58,7 +58,7 @@ onNodes("the lock service", 3, ({ nodes, name }) => {
     expect((await call("DELETE", a.path)).json).toEqual({ broken: true });
   });
 
-  it("breaks the lease that was shown, by its hash or fencing token, and not the next one", async () => {
+  it("force-releases only the lease with the given holder hash or fencing token, not a later lease", async () => {
     const { path } = newLock();
     for (const by of ["holder", "fence"] as const) {
       const shown = await post(`${path}/acquire`, { waitMs: 0 });
@@ -72,7 +72,7 @@ onNodes("the lock service", 3, ({ nodes, name }) => {
     }
   });
 
-  it("shows a watcher who holds a lock", async () => {
+  it("returns each lock's holders from /v1/watch/once", async () => {
     const [taken, free] = [newLock(), newLock()];
     const { fence } = (await post(`${taken.path}/acquire`, { waitMs: 0, metadata: "mine" })).json.lease;
     expect((await post("/v1/watch/once", { names: [taken.name, free.name] })).json.states).toMatchObject([
@@ -81,7 +81,7 @@ onNodes("the lock service", 3, ({ nodes, name }) => {
     ]);
   });
 
-  it("a repeated request returns the first one's lease, and can be withdrawn with the client's tokens", async () => {
+  it("returns the same lease for a retried acquire, and withdraws it given the attempt ID and owner token", async () => {
     const { path } = newLock();
     const body = { waitMs: 0, attemptId: "attempt-of-mine", owner: "owner.1.2" };
     const first = (await post(`${path}/acquire`, body)).json.lease;
@@ -94,7 +94,7 @@ onNodes("the lock service", 3, ({ nodes, name }) => {
     expect((await post(`${path}/acquire`, body)).json.code).toBe("attempt-ended");
   });
 
-  it("operations that a quorum does not support get 422 with the reason", async () => {
+  it("returns 422 with the reason for operations that a quorum doesn't support", async () => {
     const { path } = newLock();
     const acquire = (body: object) => post(`${path}/acquire`, { waitMs: 0, ...body });
     const refused = [
@@ -121,7 +121,7 @@ onNodes("the lock service", 3, ({ nodes, name }) => {
     expect((await call("GET", path)).json).toMatchObject({ held: false });
   });
 
-  it("a client with inQueue retries after retryInMs, and gets the lock in turn", async () => {
+  it("grants the lock to a client that retries after 409 responses, once the holder releases it", async () => {
     const { name: lock, path } = newLock();
     const held = (await post(`${path}/acquire`, { waitMs: 0 })).json.lease;
     const answers: number[] = [];
@@ -155,7 +155,7 @@ onNodes("the lock service", 3, ({ nodes, name }) => {
     });
   });
 
-  it("the list covers the nodes in pages, and cursors of a single database are refused", async () => {
+  it("lists locks across pages, and a single-database service rejects a quorum cursor with 422", async () => {
     const prefix = `${name()}:`;
     for (let i = 0; i < 3; i++) await post(`/v1/locks/${prefix}${i}/acquire`, { waitMs: 0 });
     const seen = new Set<string>();
@@ -173,7 +173,7 @@ onNodes("the lock service", 3, ({ nodes, name }) => {
     expect((await send(other, "GET", "/v1/nodes")).json).toEqual({ nodes: [] });
   });
 
-  it("works without one node and names it; without two nodes it reports the failure and leaves nothing behind", async () => {
+  it("works with one node down and reports it; with two down, returns 503 and leaves no partial lock", async () => {
     const { path } = newLock();
     nodes[2]?.gateway.faults.inject({ action: "drop-request", ...always });
     const { lease } = (await post(`${path}/acquire`, { waitMs: 0 })).json;
@@ -227,7 +227,7 @@ onNodes("the lock service", 3, ({ nodes, name }) => {
     expect(metrics).toMatch(/^holdfast_under_replicated_total 0$/m);
   });
 
-  it("requests to a slow node continue in waitUntil", async () => {
+  it("finishes requests to a slow node in waitUntil after responding", async () => {
     const { path } = newLock();
     nodes[2]?.gateway.faults.inject({ action: "delay-request", delayMs: 600, times: 2 });
     const { lease } = (await post(`${path}/acquire`, { waitMs: 0 })).json;
@@ -238,7 +238,7 @@ onNodes("the lock service", 3, ({ nodes, name }) => {
     expect((await call("GET", path)).json.nodes.some((node: object) => "holder" in node)).toBe(false);
   });
 
-  it("locks keep working while the other database is unavailable", async () => {
+  it("acquires and releases locks while the separate database for jobs and history is unavailable", async () => {
     const { path } = newLock();
     database.faults.inject({ action: "status", status: 400, ...always });
     const { lease } = (await post(`${path}/acquire`, { waitMs: 0 })).json;
@@ -246,7 +246,7 @@ onNodes("the lock service", 3, ({ nodes, name }) => {
     expect((await call("GET", "/v1/jobs")).status).toBe(503);
   });
 
-  it("shows a node that lost its data, and when it votes again; tenants see no votes", async () => {
+  it("reports how long a node that lost its data is barred from voting, and hides vote metrics from tenants", async () => {
     const { path } = newLock();
     const { lease } = (await post(`${path}/acquire`, { waitMs: 0 })).json;
     await nodes[0]?.restart();
@@ -270,7 +270,7 @@ onNodes("the lock service", 3, ({ nodes, name }) => {
     expect((await call("GET", "/metrics", undefined, tenant)).text).not.toContain("node_votes");
   });
 
-  describe("invalid settings", () => {
+  describe("invalid quorum options", () => {
     const node = { url: "http://127.0.0.1:1", token: "a-token" };
     const three = [1, 2, 3].map((port) => ({ ...node, url: `http://127.0.0.1:${port}` }));
     it.each<[string, Partial<LockServiceOptions>]>([
@@ -284,7 +284,7 @@ onNodes("the lock service", 3, ({ nodes, name }) => {
       ["maxTtlMs", { nodes: three, quorum: { maxTtlMs: 5 } }],
       ["clock", { nodes: three, quorum: { clock: {} } as never }],
       ["requires nodes", { quorum: { maxTtlMs: 5000 } }],
-    ])("%s", (reason, given) => {
+    ])('throws a misconfigured error that mentions "%s"', (reason, given) => {
       const { nodes: _, quorum: __, ...rest } = options;
       expect(() => lockService({ ...rest, ...given })).toThrow(
         expect.objectContaining({ code: "misconfigured", message: expect.stringContaining(reason) }),

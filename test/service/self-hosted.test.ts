@@ -52,7 +52,7 @@ async function follow(app: Hono) {
 /** Well below the 15 seconds after which a subscribed stream reads the history anyway. */
 const BY_POLLING = { timeout: 8000 };
 
-test("streams events by polling, even after the first follower leaves", async () => {
+test("/v1/events streams events by polling, and continues after the first subscriber disconnects", async () => {
   const { service, app, trouble } = startService();
   using first = await follow(app);
   using second = await follow(app);
@@ -64,7 +64,7 @@ test("streams events by polling, even after the first follower leaves", async ()
   expect(trouble).toEqual([]);
 });
 
-test("hands a lock to a waiting client by polling, without reporting trouble", async () => {
+test("a waiting client gets the lock by polling, and the service emits no trouble event", async () => {
   const { service, app, trouble } = startService();
   const statuses: number[] = [];
   await using client = createClient({
@@ -98,7 +98,7 @@ test.each([
   [408, {}, 503],
   [429, {}, 503],
   [502, {}, 503],
-])("if /subscribe answers %i with %j, /v1/wake-ups answers %i", async (status, body, expected) => {
+])("if the database's /subscribe returns %i with %j, /v1/wake-ups returns %i", async (status, body, expected) => {
   const [type, text] =
     typeof body === "string" ? ["text/html", body] : ["application/json", JSON.stringify(body)];
   await using server = await serve((_, response) =>
@@ -107,7 +107,7 @@ test.each([
   expect((await send(startService(server.url).app, "POST", "/v1/wake-ups", WAKE_UPS)).status).toBe(expected);
 });
 
-test("reports an outage, not a rejection, while Redis restarts", async () => {
+test("the service ends event streams and returns 503, not an authentication error, while Redis is down", async () => {
   const { service, app, trouble } = startService();
   const headers = await readerOf(service, "a");
   using follower = await follow(app);
@@ -118,7 +118,7 @@ test("reports an outage, not a rejection, while Redis restarts", async () => {
   expectProblem(await send(app, "GET", "/v1/locks/a", { headers }), 503, "unavailable");
 });
 
-test("sends one PING for any number of consecutive requests in an outage", async () => {
+test("the service sends only one PING for five consecutive requests while Redis is down", async () => {
   const { service, app } = startService();
   const headers = await readerOf(service, "a");
   srh().isRedisDown = true;
@@ -127,7 +127,7 @@ test("sends one PING for any number of consecutive requests in an outage", async
   expect(srh().received.filter(([name]) => name === "PING")).toHaveLength(1);
 });
 
-test("asks for a retry instead of rejecting an API key if the reply to its lookup is QUEUED", async () => {
+test("the service returns 503 instead of rejecting an API key if the key lookup's reply is QUEUED", async () => {
   const { service, app } = startService();
   const headers = await readerOf(service, "a");
   srh().collideNext(([name]) => name?.toUpperCase() === "HGET");
@@ -141,7 +141,7 @@ const isCommand =
     name?.toUpperCase() === expected;
 
 test.each(["EXEC", "DISCARD"] as const)(
-  "returns a working API key if storing it collides with a transaction that ends in %s",
+  "a new API key works even if its write lands in another client's transaction that ends in %s",
   async (ending) => {
     const { app } = startService();
     srh().collideNext((command) => command.some((part) => part.includes("sha256")), ending);
@@ -157,7 +157,7 @@ test.each([
   ["HDEL", "EXEC"],
   ["HDEL", "DISCARD"],
   ["SREM", "EXEC"],
-] as const)("revokes an API key if %s lands in a transaction that ends in %s", async (name, ending) => {
+] as const)("an API key is revoked even if %s lands in another client's transaction that ends in %s", async (name, ending) => {
   const { app } = startService();
   const { id } = (await complete(app, "POST", "/v1/keys", NEW_KEY)).json;
   srh().collideNext(isCommand(name), ending);
@@ -166,7 +166,7 @@ test.each([
 });
 
 test.each(["XADD", "HINCRBY", "PUBLISH", "ZADD"])(
-  "records history without reporting trouble if the reply to %s is QUEUED",
+  "the service records history and emits no trouble event if the reply to %s is QUEUED",
   async (name) => {
     const { app, trouble } = startService();
     srh().collideNext(isCommand(name));
@@ -176,7 +176,7 @@ test.each(["XADD", "HINCRBY", "PUBLISH", "ZADD"])(
   },
 );
 
-test("fails only the batched read or claim whose reply is QUEUED", async () => {
+test("a batched GET or SET NX whose reply is QUEUED fails without affecting the rest of the batch", async () => {
   const { redis } = new Batch({ redis: new RedisClient(srh()) } as Service);
   for (const lost of [() => redis.get("lost"), () => redis.set("lost", "1", { nx: true })]) {
     srh().collideNext(([, key]) => key === "lost");
@@ -187,7 +187,7 @@ test("fails only the batched read or claim whose reply is QUEUED", async () => {
   }
 });
 
-test("sends every command argument as a string", async () => {
+test("the service sends every Redis command argument as a string", async () => {
   const redis = { url: srh().url, token: srh().token };
   const app: Hono = lockService({ redis, namespace: "strings", operatorKey: OPERATOR });
   const post = async (path: string, body: object) => (await complete(app, "POST", path, { body })).json;

@@ -21,7 +21,7 @@ beforeAll(async () => {
 describe.each([
   { locks: 1000, jobs: 100 },
   { locks: 10_000, jobs: 1000 },
-])("with $locks locks and $jobs jobs beside 200,000 other keys", ({ locks, jobs }) => {
+])("the lock service with $locks locks, $jobs jobs, and 200,000 unrelated keys", ({ locks, jobs }) => {
   let namespace: string;
   beforeAll(async () => {
     const options = service.options();
@@ -89,12 +89,12 @@ describe.each([
       return text;
     }
 
-    test("the check of alerts reports the failed jobs", async () => {
+    test("the alert check sends one webhook message when jobs have failed", async () => {
       await get("/healthz");
       await expect.poll(() => messages, { timeout: 30_000 }).toBe(1);
     });
 
-    test("lists and metrics count everything", async () => {
+    test("the lock list is complete, /v1/stuck counts every lock and job, and /metrics counts every lock", async () => {
       await expect
         .poll(async () => JSON.parse(await get("/v1/locks?sort=name")).complete, { timeout: 30_000 })
         .toBe(true);
@@ -106,7 +106,7 @@ describe.each([
     });
 
     test.each(["/v1/locks?details=true&limit=100", "/v1/locks", "/v1/jobs", "/v1/history", "/v1/overview"])(
-      "%s stays below 50 requests",
+      "GET %s makes fewer than 50 subrequests",
       async (path) => void (await get(path)),
     );
   });

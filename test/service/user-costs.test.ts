@@ -5,7 +5,7 @@ import { ISSUER, signToken } from "../client/tokens.ts";
 
 const OPERATOR_KEY = "operator-key-for-tests";
 
-test("a user's request to acquire or extend costs one command more than the operator's", async () => {
+test("acquire and extend each cost one more Redis command with a user's JWT than with the operator key", async () => {
   const gateway = await startGateway({ port: 0, tokens: "t" });
   onTestFinished(() => gateway.close());
   const redis = { url: gateway.url, token: "t" };

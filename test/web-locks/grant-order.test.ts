@@ -12,8 +12,8 @@ import { ask, hold, isFree, look } from "./requests.ts";
 
 const LATE_MS = 150;
 
-onEveryEngine("the lock task queue", (f) => {
-  it("a request that is aborted while it is sent leaves nothing behind", async () => {
+onEveryEngine("LockManager with delayed or lost messages", (f) => {
+  it("a request aborted in flight leaves no queue entry or held lock", async () => {
     for (const action of ["delay-request", "delay-reply"] as const) {
       const { manager, network } = await warm(f);
       const name = f.name();
@@ -32,7 +32,7 @@ onEveryEngine("the lock task queue", (f) => {
     }
   });
 
-  it("a lock that is granted to an aborted request is released", async () => {
+  it("a lock granted to an already aborted request is released without running the callback", async () => {
     const { manager, network } = await warm(f);
     const name = f.name();
     const stop = new AbortController();
@@ -45,7 +45,7 @@ onEveryEngine("the lock task queue", (f) => {
     expect(granted.called()).toBe(false);
   });
 
-  it("a request that is aborted before it could be sent is never sent", async () => {
+  it("a request aborted before it's sent never reaches the store", async () => {
     const { manager, network } = await warm(f);
     const stop = new AbortController();
     const first = ask(manager, f.name());
@@ -57,7 +57,7 @@ onEveryEngine("the lock task queue", (f) => {
     expect(network.requests).toHaveLength(2);
   });
 
-  it("a request whose reservation was stolen before it heard of it waits for the stealer", async () => {
+  it("a waiter keeps waiting if the lock reserved for it is stolen before it's notified", async () => {
     const stream = heldStream();
     const { manager } = await warm(f, {}, stream.fetch);
     const name = f.name();
@@ -79,7 +79,7 @@ onEveryEngine("the lock task queue", (f) => {
     expect(lost).toEqual([false]);
   });
 
-  it("without an answer of the store, the request fails, and later ones continue", async () => {
+  it("request() and query() reject with unavailable while the store is unreachable, and later requests work", async () => {
     const { manager, network } = await warm(f, { retries: 0 });
     network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY });
     const outcomes = await Promise.allSettled([
@@ -93,7 +93,7 @@ onEveryEngine("the lock task queue", (f) => {
     expect(await manager.request(f.name(), () => "again")).toBe("again");
   });
 
-  it("a release without an answer does not change the result", async () => {
+  it("request() resolves with the callback's result even if the release request is dropped", async () => {
     const { manager, network } = await warm(f, { retries: 0 });
     const name = f.name();
     const held = await hold(manager, name);

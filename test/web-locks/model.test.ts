@@ -139,8 +139,8 @@ class Model {
   }
 }
 
-onEveryEngine("a lock manager compared with the specification's algorithms", (f) => {
-  it("has the same results despite network faults", { timeout: 60_000 }, async () => {
+onEveryEngine("LockManager compared with a model of the Web Locks specification", (f) => {
+  it("matches the model for random call sequences despite network faults", { timeout: 60_000 }, async () => {
     await fc.assert(
       fc.asyncProperty(bursts, faults, async (drawn, befalls) => {
         const network = faultyFetch();

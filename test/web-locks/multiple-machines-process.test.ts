@@ -28,7 +28,7 @@ onEveryEngine("lock managers on several machines", (f) => {
     return f.name();
   };
 
-  it("a holder learns at its next renewal that its lock was stolen", async () => {
+  it("request() rejects with AbortError at the next renewal if another machine steals the lock", async () => {
     const name = fresh();
     const clock = manualClock();
     const { manager } = machine({}, clock);
@@ -49,7 +49,7 @@ onEveryEngine("lock managers on several machines", (f) => {
     expect(await stealer.done).toBe("kept");
   });
 
-  it("or at the end of its callback, if that is earlier", async () => {
+  it("request() rejects with AbortError if the lock is stolen and the callback ends before the next renewal", async () => {
     const name = fresh();
     const held = await hold(machine({ ttlMs: 60_000 }).manager, name);
     const stealer = await hold(machine().manager, name, { steal: true });
@@ -60,7 +60,7 @@ onEveryEngine("lock managers on several machines", (f) => {
     await stealer.done;
   });
 
-  it("a delayed reply to a steal does not affect later holders", async () => {
+  it("a delayed response to a steal request doesn't affect later holders", async () => {
     const name = fresh();
     const { manager, network } = machine();
     const [held, operator] = [await hold(machine().manager, name), machine().locks];
@@ -81,7 +81,7 @@ onEveryEngine("lock managers on several machines", (f) => {
     expect(await next.done).toBe("in turn");
   });
 
-  it("the lock of a crashed holder is free after ttlMs at most", async () => {
+  it("a waiter gets the lock after a crashed holder's lease expires", async () => {
     const name = fresh();
     const dead = machine({ ttlMs: 300 });
     const held = await hold(dead.manager, name);
@@ -92,7 +92,7 @@ onEveryEngine("lock managers on several machines", (f) => {
     await expect(held.done).rejects.toMatchObject(abortError);
   });
 
-  it("a lock is lost after maxHoldMs", async () => {
+  it("request() rejects with AbortError and the lock becomes available after maxHoldMs", async () => {
     const name = fresh();
     const clock = manualClock();
     const { manager, events } = machine({ maxHoldMs: 40_000 }, clock);
@@ -108,7 +108,7 @@ onEveryEngine("lock managers on several machines", (f) => {
     expect(await machine().manager.request(name, () => "next")).toBe("next");
   });
 
-  it("every manager's query returns the locks of all managers with their ids", async () => {
+  it("query() returns the held and pending locks of all managers with their client IDs", async () => {
     const name = fresh();
     const [one, two] = [machine({ clientId: "tab 1" }).manager, machine().manager];
     const held = await hold(one, name, { mode: "shared" });
@@ -126,7 +126,7 @@ onEveryEngine("lock managers on several machines", (f) => {
     await waiting.done;
   });
 
-  it("a query finds locks among many other keys", async () => {
+  it("query() finds the held Web Locks among 2,500 unrelated keys", async () => {
     const name = fresh();
     const { manager, locks } = machine();
     const filler = "for i = 1, 2500 do redis.call('SET', KEYS[1] .. i, i, 'PX', 10000) end";
@@ -139,7 +139,7 @@ onEveryEngine("lock managers on several machines", (f) => {
     await Promise.all([mutex.release(), ...held.map(({ done }) => done)]);
   });
 
-  it("a request and locks.readWrite are the same lock", async () => {
+  it("request() and locks.readWrite use the same underlying lock", async () => {
     fresh();
     const { manager, locks } = machine();
     for (const [name, below] of [
@@ -158,7 +158,7 @@ onEveryEngine("lock managers on several machines", (f) => {
     }
   });
 
-  it("costs two requests, and after a wait one more to confirm", async () => {
+  it("request() sends two store requests for a free lock, and a queued waiter sends two more to confirm and release", async () => {
     const name = fresh();
     const { manager, network } = machine();
     await manager.request(f.name(), () => {});

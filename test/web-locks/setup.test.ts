@@ -6,7 +6,7 @@ const fetch = vi.fn<typeof globalThis.fetch>();
 const locks = createLocks({ store: restStore({ url: "http://127.0.0.1:1", token: "none", fetch }) });
 afterEach(() => expect(fetch).not.toHaveBeenCalled());
 
-it("matches the DOM's type, and its callback's lock is null only with ifAvailable", () => {
+it("createLockManager's type matches the DOM LockManager, and the lock is nullable only with ifAvailable", () => {
   const manager = createLockManager(locks);
   const own: LockManager = manager;
   expect(own).toBe(manager);
@@ -23,7 +23,7 @@ it("matches the DOM's type, and its callback's lock is null only with ifAvailabl
   expect(calls).toBeTypeOf("function");
 });
 
-it("refuses a missing `locks`", () => {
+it("createLockManager throws a TypeError if the locks argument is missing or invalid", () => {
   for (const value of [undefined, null, {}, "locks", { readWrite() {} }])
     expect(() => createLockManager(value as never)).toThrow(TypeError);
 });
@@ -36,18 +36,18 @@ it.each([
   ["maxHoldMs .* 10 to 2147483647", [{ maxHoldMs: 9 }, { maxHoldMs: 2_147_483_648 }]],
   ["at least ttlMs", [{ ttlMs: 1000, maxHoldMs: 999 }]],
   ["clientId .* 1 to 128", ["", "x".repeat(129), 1].map((clientId) => ({ clientId }))],
-])("refuses options: %s", (text, wrong) => {
+])("createLockManager throws for invalid options with an error matching /%s/", (text, wrong) => {
   for (const options of wrong)
     expect(() => createLockManager(locks, options as never)).toThrow(new RegExp(text));
 });
 
-it("accepts the limits themselves", () => {
+it("createLockManager accepts options at their minimum and maximum values", () => {
   const clientId = "x".repeat(128);
   createLockManager(locks, { ttlMs: 10, claimMs: 100, maxHoldMs: 10 });
   createLockManager(locks, { ttlMs: 86_400_000, claimMs: 60_000, maxHoldMs: 2_147_483_647, clientId });
 });
 
-it("refuses names that are too long, after the specification's own checks", async () => {
+it("request() rejects a name over 512 characters with a RangeError, but checks for reserved names first", async () => {
   const never = () => expect.unreachable();
   const manager = createLockManager(locks);
   await expect(manager.request("x".repeat(513), never)).rejects.toThrow(RangeError);

@@ -27,7 +27,7 @@ onEveryEngine("the Web Locks specification", (f) => {
         [null, {}, "signal", 1, () => {}, new EventTarget(), new AbortController()],
         (signal) => ["-name", { signal }, never],
       ],
-    ])("an invalid %s is a TypeError", async (_, values, argsWith) => {
+    ])("an invalid %s rejects with a TypeError", async (_, values, argsWith) => {
       for (const value of values) await expect(request(...argsWith(value))).rejects.toBeInstanceOf(TypeError);
     });
 
@@ -38,14 +38,14 @@ onEveryEngine("the Web Locks specification", (f) => {
       ["name", { steal: true, mode: "shared" }],
       ["name", { steal: true, signal: aborted }],
       ["name", { ifAvailable: true, signal: aborted }],
-    ])("the name %s with the options %o is not supported", async (name, options) => {
+    ])("the name %s with the options %o rejects with NotSupportedError", async (name, options) => {
       await expect(request(name, options, never)).rejects.toMatchObject({
         name: "NotSupportedError",
         constructor: DOMException,
       });
     });
 
-    it("names can be anything that converts to a string", async () => {
+    it("a non-string name is converted to a string", async () => {
       for (const name of [12, null, undefined, true, { toString: () => "object" }])
         expect(await request(name, (lock: Lock) => lock.name)).toBe(String(name));
     });
@@ -56,11 +56,11 @@ onEveryEngine("the Web Locks specification", (f) => {
       [{ mode: undefined, signal: undefined, steal: undefined }, "exclusive"],
       [{ mode: { toString: (): string => "shared" } }, "shared"],
       [Object.assign(() => {}, { mode: "shared" }), "shared"],
-    ])("the options %o have the mode %s", async (options, mode) => {
+    ])("the options %o result in the mode %s", async (options, mode) => {
       expect(await request(f.name(), options, (lock: Lock) => lock.mode)).toBe(mode);
     });
 
-    it("flags can be any value", async () => {
+    it("steal and ifAvailable are coerced to booleans", async () => {
       const name = f.name();
       const answer = request(name, { steal: 0, ifAvailable: "" }, () =>
         request(name, { ifAvailable: "yes" }, (lock: Lock | null) => lock),
@@ -68,7 +68,7 @@ onEveryEngine("the Web Locks specification", (f) => {
       expect(await answer).toBeNull();
     });
 
-    it("are converted in order: the name, each option once by the alphabet, then the callback", async () => {
+    it("arguments are converted in order: the name, each option once alphabetically, then the callback", async () => {
       const read: string[] = [];
       const options = new Proxy({}, { get: (_, member) => void read.push(String(member)) });
       const name = { toString: () => String(read.push("the name")) };
@@ -76,7 +76,7 @@ onEveryEngine("the Web Locks specification", (f) => {
       expect(read).toEqual(["the name", "ifAvailable", "mode", "signal", "steal"]);
     });
 
-    it("reject with the error of their conversion", async () => {
+    it("request() rejects with the thrown error if converting an argument to a string throws", async () => {
       const error = new Error("no string");
       const broken = {
         toString() {
@@ -88,7 +88,7 @@ onEveryEngine("the Web Locks specification", (f) => {
     });
   });
 
-  it("the classes have the names, members and parameters of the specification", async () => {
+  it("LockManager and Lock have the specified class names, members, and parameter counts", async () => {
     const manager = newManager();
     const { request, query } = manager;
     expect(Object.prototype.toString.call(manager)).toBe("[object LockManager]");
@@ -122,7 +122,7 @@ onEveryEngine("the Web Locks specification", (f) => {
     await Promise.all(held.map(({ done }) => done));
   });
 
-  it.each([false, true])("request() settles like its callback (while the lock is held: %s)", async (busy) => {
+  it.each([false, true])("request() resolves or rejects with its callback's outcome (lock held by another manager: %s)", async (busy) => {
     const [manager, name] = [newManager(), f.name()];
     const held = busy && (await hold(newManager(), name));
     const request = (callback: () => unknown) => manager.request(name, { ifAvailable: busy }, callback);
@@ -141,7 +141,7 @@ onEveryEngine("the Web Locks specification", (f) => {
     expect(await isFree(newManager(), name)).toBe(true);
   });
 
-  it("a callback that gets no lock does not block others", async () => {
+  it("a pending ifAvailable callback that received null doesn't block later requests", async () => {
     const name = f.name();
     const held = await hold(newManager(), name);
     const manager = newManager();
@@ -154,7 +154,7 @@ onEveryEngine("the Web Locks specification", (f) => {
     expect(await unavailable).toBe("at last");
   });
 
-  it("an aborted request rejects with the signal's reason, whenever it aborts before the grant", async () => {
+  it("request() rejects with the signal's reason if it's aborted at any time before the lock is granted", async () => {
     const name = f.name();
     const held = await hold(newManager(), name);
     await expect(newManager().request(name, { signal: aborted }, never)).rejects.toBe(aborted.reason);
@@ -170,7 +170,7 @@ onEveryEngine("the Web Locks specification", (f) => {
     await held.done;
   });
 
-  it("a signal has no effect once the lock is granted", async () => {
+  it("aborting the signal has no effect once the lock is granted", async () => {
     const name = f.name();
     const stop = new AbortController();
     const held = await hold(newManager(), name, { signal: stop.signal });

@@ -25,7 +25,7 @@ const peers = [
   ...(tcp ? [redisSemaphore, redlock, redlockUniversal, verrou] : []),
 ];
 
-describe("each scenario runs once", () => {
+describe("a single run of each benchmark scenario", () => {
   let network: Network;
   beforeAll(async () => {
     network = await startNetwork(engine);
@@ -53,7 +53,7 @@ describe("each scenario runs once", () => {
   const value = (rows: readonly Row[], metric: string, peer = holdfast.name) =>
     rows.find((row) => row.metric === metric && row.peer === peer)?.median;
 
-  it.each(["one", "each"] as const)("measures contention, with a client for %s", async (clients) => {
+  it.each(["one", "each"] as const)("measures contention with no overlapping holders (clients: %s)", async (clients) => {
     const small = { waiters: 4, holdMs: 5, spacingMs: 0, clients };
     const rows = await rowsOf((bench) => contention(bench, 4, small, peers));
     for (const { name } of peers) {
@@ -63,32 +63,32 @@ describe("each scenario runs once", () => {
     }
   });
 
-  it("measures a lost first reply", async () => {
+  it("measures the time to acquire a lock when the first response is lost", async () => {
     const rows = await rowsOf((bench) => lostReply(bench, 0, [holdfast]));
     expect(value(rows, "granted after")).toBeGreaterThan(0);
     // A new lease would have to wait until the first one expires.
     expect(value(rows, "granted after")).toBeLessThan(2900);
   });
 
-  it("measures an unresponsive server, where some libraries never report the loss", async () => {
+  it("measures when a holder learns of a lost lock if the server hangs, and records never for @upstash/lock", async () => {
     const rows = await rowsOf((bench) => silentServer(bench, 4, [holdfast, upstashLock()]));
     expect(value(rows, "told after the expiry")).toEqual(expect.any(Number));
     expect(value(rows, "told after the expiry", upstashLock().name)).toBeNull();
   });
 
-  it.each([...FREE, ...CONTENDED])("measures the costs of $what", async (work) => {
+  it.each([...FREE, ...CONTENDED])("counts the requests and billed commands for $what", async (work) => {
     const rows = await rowsOf((bench) => costPerItem(bench, "cost", [3], [work]));
     expect(value(rows, "requests", `${work.what}: 3`)).toBeGreaterThanOrEqual(1);
     expect(value(rows, "billed", `${work.what}: 3`)).toBeGreaterThan(1);
   });
 
-  it.runIf(tcp)("compares the server's time for a free lock with that of the book's lock", async () => {
+  it.runIf(tcp)("compares Redis CPU time for an uncontended lock with the Redis in Action baseline lock", async () => {
     const rows = await rowsOf((bench) => serverCpu(bench, 3));
     expect(value(rows, "a new name ÷ the book's", "the book's lock")).toBe(1);
     expect(value(rows, "the same name", "holdfast, mutex")).toBeGreaterThan(0);
   });
 
-  it.each(WORKS)("measures $what for few and for more", async (work) => {
+  it.each(WORKS)("measures the cost of $what with 2 and 4 items", async (work) => {
     const quick = { ...work, prepare: (client, count) => work.prepare(client, count, 50) } satisfies Work;
     const rows = await rowsOf((bench) => costPerItem(bench, "growth", [2, 4], [quick]));
     expect([...new Set(rows.map(({ peer }) => peer))]).toEqual([`${work.what}: 2`, `${work.what}: 4`]);
@@ -101,7 +101,7 @@ describe("each scenario runs once", () => {
     for (const peer of ["lockedResponse", "lockRoute"]) expect(value(rows, "CPU", peer)).toBeGreaterThan(0);
   });
 
-  it("measures under 64 MB for 20 unread bodies, on Node and in workerd", { timeout: 180_000 }, async () => {
+  it("measures memory use under 64 MB for 20 unread response bodies, on Node and in workerd", { timeout: 180_000 }, async () => {
     const rows = await rowsOf((bench) =>
       streamMemory(bench, [
         { wrapper: "lockedResponse", chunkBytes: 32, reader: "unread" },
@@ -121,8 +121,8 @@ describe("each scenario runs once", () => {
   });
 });
 
-describe("measuring", () => {
-  it("computes medians, also of values that are never reached", () => {
+describe("benchmark statistics and reports", () => {
+  it("computes medians, ignoring NaN and reporting infinite values as null", () => {
     const measurements = createMeasurements();
     const subject = { scenario: "s", rttMs: 0, peer: "p" };
     for (const value of [3, 1, 2, Number.NaN]) measurements.add(subject, "m", "ms", value);
@@ -136,14 +136,14 @@ describe("measuring", () => {
     expect(quantile([], 0.5)).toBeNaN();
   });
 
-  it("counts pairs in the wrong order", () => {
+  it("inversions returns the percentage of waiter pairs granted out of arrival order", () => {
     const arrived = ["a", "b", "c", "d"];
     expect(inversions(arrived, ["a", "b", "c", "d"])).toBe(0);
     expect(inversions(arrived, ["d", "c", "b", "a"])).toBe(100);
     expect(inversions(arrived, ["b", "a", "c", "d"])).toBeCloseTo(100 / 6);
   });
 
-  it("has a row per library and a column per metric", () => {
+  it("tables have a row per library and a column per metric", () => {
     const row = (peer: string, median: number | null): Row => ({
       scenario: "uncontended pair",
       rttMs: 0,
@@ -161,7 +161,7 @@ describe("measuring", () => {
     expect(tablesWithSpread([{ ...row("holdfast", 3), min: 2, max: 5 }])).toContain(" 3 (2–5) |");
   });
 
-  it("replaces only the tables that were measured", () => {
+  it("withResults replaces only the tables that have new measurements", () => {
     const table = (name: string, text: string) => `<!-- bench: ${name} -->\n\n${text}\n\n<!-- /bench -->\n`;
     const document = `a\n${table("one", "old $&")}b\n${table("two", "kept")}`;
     const updated = `a\n${table("one", "| $1 |")}b\n${table("two", "kept")}`;

@@ -10,7 +10,7 @@ import { measureMonths } from "./measure-monthly.ts";
 /** A long-polling wait can vary by one command, depending on timers. */
 const TOLERANCE = 0.1;
 
-test("docs/guides/service/costs.md has the figures of npm run costs", async () => {
+test("the request and command counts in docs/guides/service/costs.md match npm run costs", async () => {
   const documented = await readTable(0);
   const measured = await measureCosts();
   expect(documented).toHaveLength(measured.length);
@@ -22,7 +22,7 @@ test("docs/guides/service/costs.md has the figures of npm run costs", async () =
   }
 }, 60_000);
 
-test("a service that is left on costs what docs/guides/service/costs.md says", async () => {
+test("the monthly costs of an always-on service in docs/guides/service/costs.md match measurements within 4%", async () => {
   const documented = await readTable(1);
   const measured = await measureMonths();
   expect(documented).toHaveLength(measured.length);
@@ -47,7 +47,7 @@ async function readTable(index: 0 | 1): Promise<Cost[]> {
   });
 }
 
-describe("the costs of one lock in docs/concepts/costs.md", () => {
+describe("the cost of one acquire and release in docs/concepts/costs.md", () => {
   let network: Network;
   beforeAll(async () => {
     network = await startNetwork("redis-server");
@@ -58,7 +58,7 @@ describe("the costs of one lock in docs/concepts/costs.md", () => {
     ["Holdfast", holdfast, /^\|[^|]*Holdfast[^|]*\| +(\d+) \|$/m],
     ["@upstash/lock", upstashLock(), /^\|[^|]*@upstash\/lock[^|]*\| +(\d+) \|$/m],
     ["redlock", redlock, /^\|[^|]*redlock[^|]*\| +(\d+) \|$/m],
-  ])("%s", async (_name, { connect }, figure) => {
+  ])("matches the measured billed commands for %s", async (_name, { connect }, figure) => {
     /** Acquires and releases a lock with a new client, as an edge function does. */
     const lockOnce = async () => {
       const client = await connect(network);

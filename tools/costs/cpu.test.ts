@@ -17,7 +17,7 @@ test.each([
   ["locks.request", "cpu", "holdfast"],
   ["once", "call-cpu", "once"],
   ["cloudflareCron", "call-cpu", "cloudflareCron"],
-])("the Worker's page has the benchmark's CPU times of %s", (call, part, row) => {
+])("the CPU times for %s in the Cloudflare Worker guide match the recorded benchmark", (call, part, row) => {
   const lines = read("docs/start/platforms/cloudflare-worker.md").split("\n");
   const stated = lines.find((line) => line.startsWith("|") && line.includes(`\`${call}\``));
   expect(stated?.match(/\d+/g)?.map(Number)).toEqual([

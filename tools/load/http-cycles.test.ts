@@ -7,7 +7,7 @@ import { type Hold, Holds, violationsIn } from "./exclusion.ts";
 import { acquire, work } from "./http-cycles.ts";
 import { TOKEN } from "./processes.ts";
 
-it("a client of the HTTP API stops before the next holder begins, even if the database has answered late", async () => {
+it("the load test's HTTP client stops work before the next holder starts, even if the database responds late", async () => {
   const gateway = await startGateway({ port: 0, tokens: TOKEN, faults: true });
   onTestFinished(() => gateway.close());
   const redis = { url: gateway.url, token: TOKEN };

@@ -6,7 +6,7 @@ import { readOptions } from "./options.ts";
 import { TOKEN } from "./processes.ts";
 import { reportText } from "./report.ts";
 
-it("runs clients of the SDK and of the HTTP API under faults, and reports a key that does not expire", async () => {
+it("the load test runs SDK and HTTP clients with injected faults, and reports a key whose TTL is too long", async () => {
   const args = "--soak --minutes 0.1 --clients 20 --rate 40 --faults 0.1 --no-drain";
   const options = readOptions(args.split(" "));
   if (options === "help") throw new Error("no options");

@@ -3,7 +3,7 @@ import { readOptions } from "./options.ts";
 
 const read = (args: string) => readOptions(args.split(" ").filter(Boolean));
 
-it("accepts every option", () => {
+it("readOptions parses valid command-line options", () => {
   expect(read("--soak --minutes 2.5 --clients 10 --rate 3 --redis-server --no-drain")).toMatchObject({
     command: "soak",
     minutes: 2.5,
@@ -40,6 +40,6 @@ it.each([
   ["--drain", "--no-history"],
   ["--hours 1", "--hours"],
   ["all", "all"],
-])("rejects %s", (args, text) => {
+])("readOptions throws for the arguments %s", (args, text) => {
   expect(() => read(args)).toThrow(text);
 });

@@ -21,42 +21,42 @@ const clean: Findings = {
   cycles: 100,
 };
 
-it("finds no problem in a clean run", () => {
+it("problems() returns nothing for a clean load test run", () => {
   expect(problems(clean)).toEqual([]);
 });
 
 it.each<[string, Partial<Findings>, RegExp]>([
-  ["that nothing was done", { cycles: 0 }, /no cycle/],
-  ["two holders at once", { violations: ["two at once"] }, /1 violations of mutual exclusion\ntwo/],
+  ["a run with no completed lock cycles", { cycles: 0 }, /no cycle/],
+  ["two simultaneous holders", { violations: ["two at once"] }, /1 violations of mutual exclusion\ntwo/],
   [
     "an unexplained failure",
     { clients: [{ unexpected: ["mutex: TypeError"], errors: { unexpected: 1 }, taken: [] }] },
     /no fault explains it\nmutex: TypeError/,
   ],
   [
-    "a taken lease",
+    "a lease lost to another client",
     { clients: [{ unexpected: [], errors: {}, taken: ["name"] }] },
     /reported as taken: name/,
   ],
   [
-    "memory that the service keeps",
+    "heap memory that the service retains when idle",
     { serviceHeap: { early: 9 * MB, atRest: 13 * MB } },
     /4.0 MB larger at rest/,
   ],
-  ["an endless wait", { rest: { ...clean.rest, unfinished: ["mutex"] } }, /did not finish: mutex/],
+  ["an operation that never finished", { rest: { ...clean.rest, unfinished: ["mutex"] } }, /did not finish: mutex/],
   [
-    "a remaining timer",
+    "a timer left running",
     { rest: { ...clean.rest, active: { sdk: { timers: 1, resources: {} } } } },
     /sdk is still active: 1 timers/,
   ],
-  ["an open stream", { rest: { ...clean.rest, streams: 1 } }, /1 event streams/],
+  ["an event stream left open", { rest: { ...clean.rest, streams: 1 } }, /1 event streams/],
   [
     "a key without a TTL",
     { rest: { ...clean.rest, ttls: { keys: 1, longestMs: 0, tooLong: ["k"] } } },
     /without a TTL.*k$/,
   ],
-  ["a key that stays", { rest: { ...clean.rest, keysLeft: 1 } }, /1 keys are left/],
-])("reports %s", (_, found, text) => {
+  ["a key left in the database", { rest: { ...clean.rest, keysLeft: 1 } }, /1 keys are left/],
+])("problems() reports %s", (_, found, text) => {
   expect(problems({ ...clean, ...found }).join("\n")).toMatch(text);
 });
 
@@ -88,7 +88,7 @@ function trendsOf(minutes: number, heapPerHour: number, rssPerHour = 0, rssAtRes
 const verdicts = (trends: readonly MemoryTrend[]) =>
   trends.map(({ process, metric, verdict, counts }) => [process, metric, verdict, counts]);
 
-it("reports growing memory of this project's processes", () => {
+it("problems() reports memory growth only in Holdfast's own processes", () => {
   expect(problems({ ...clean, trends: trendsOf(20, 0) })).toEqual([]);
   expect(problems({ ...clean, trends: trendsOf(20, 4 * MB) })).toEqual([
     "sdk: heap grows by 4.0 ± 0.0 MB an hour",
@@ -101,13 +101,13 @@ it("reports growing memory of this project's processes", () => {
   ]);
 });
 
-it("accepts resident memory that is given back at rest", () => {
+it("memoryTrends doesn't treat RSS as growing if the memory is freed when idle", () => {
   const rss = (rssAtRest: number) => verdicts(trendsOf(20, 0, 60 * MB, rssAtRest))[1];
   expect(rss(20 * MB)).toEqual(["sdk", "RSS", "growing", true]);
   expect(rss(5 * MB)).toEqual(["sdk", "RSS", "given back", true]);
 });
 
-it("gives no verdict on memory for a run that is too short to settle", () => {
+it("memoryTrends returns nothing if the run is too short for memory use to stabilize", () => {
   expect(trendsOf(2 * SETTLED_AFTER_MINUTES - 1, 100 * MB)).toEqual([]);
   expect(trendsOf(2 * SETTLED_AFTER_MINUTES, 100 * MB)).not.toEqual([]);
 });
@@ -120,8 +120,8 @@ function measured(minutes: number, perHour: number, noise: number) {
   }));
 }
 
-describe("a trend", () => {
-  it("is the least-squares line with its confidence interval", () => {
+describe("trend()", () => {
+  it("returns the least-squares slope and its confidence margin", () => {
     const exact = trend(measured(10, 6, 0), 1);
     expect(exact.slope).toBeCloseTo(6, 9);
     expect(exact.margin).toBeCloseTo(0, 6);
@@ -130,7 +130,7 @@ describe("a trend", () => {
     expect(varied.margin).toBeCloseTo(60 * 2.306 * Math.sqrt(10 / 8 / 82.5), 0);
   });
 
-  it("is flat, growing or unclear", () => {
+  it("classifies a series as flat, growing, or unclear", () => {
     expect(trend(measured(16, 0, 1), 10).verdict).toBe("flat");
     expect(trend(measured(16, -40, 1), 10).verdict).toBe("flat");
     expect(trend(measured(16, 40, 1), 10).verdict).toBe("growing");
@@ -139,7 +139,7 @@ describe("a trend", () => {
   });
 });
 
-it("finds holders at the same time, and a fencing token that did not increase", () => {
+it("violationsIn detects overlapping holders that exceed capacity, and a decreasing fencing token", () => {
   const hold = (from: number, to: number, fence: number, weight = 1): Hold => {
     return { name: "name", capacity: 4, weight, fence, askedAt: from - 1, from, to };
   };

@@ -11,9 +11,9 @@ const QUICK = CONFIGURATIONS.filter(({ size }) => size === "quick");
 
 const SLOW_MACHINE_MS = 60_000;
 
-describe("the quorum's protocol", () => {
+describe("model checking the quorum protocol", () => {
   it.each(QUICK)(
-    "has no violation in any state: $title",
+    "finds no violation in any reachable state: $title",
     ({ title, rules }) => {
       const { violation, finished, compared, ...counts } = search(rules);
       console.info(`${title}: ${JSON.stringify(counts)}`);
@@ -26,7 +26,7 @@ describe("the quorum's protocol", () => {
   );
 
   it.each(MUTANTS)(
-    "has a violation if $title",
+    "finds a violation if $title",
     ({ rules }) => {
       const { violation } = search(rules, 400_000);
       expect(violation?.property).toBeDefined();
@@ -77,7 +77,7 @@ function reordered(state: State, nodes: number[], tries: number[]): State {
   };
 }
 
-it("encodes a state the same for any order of its nodes and tries", () => {
+it("encode returns the same encoding for a state regardless of the order of its nodes and attempts", () => {
   fc.assert(
     fc.property(walks, orders(NODES), orders(TRIES), (choices, nodes, tries) => {
       const state = walk(choices);
@@ -86,7 +86,7 @@ it("encodes a state the same for any order of its nodes and tries", () => {
   );
 });
 
-it("gives the same code only to states with the same next states", () => {
+it("encode gives two states the same encoding only if they have the same successor states", () => {
   const codesAfter = (state: State) => {
     const codes = new Set<string>();
     successors(state, RULES, (_, next) => codes.add(encode(next)));

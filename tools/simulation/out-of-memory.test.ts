@@ -13,7 +13,7 @@ async function scene() {
   return { server, time, a: locksOf("a"), b: locksOf("b") };
 }
 
-it("a grant that the server could not store is not reported (mutex, seed 11)", async () => {
+it("a waiter isn't granted the lock while Redis is out of memory and can't store the grant (mutex, seed 11)", async () => {
   const { server, time, a, b } = await scene();
   const told: string[] = [];
 
@@ -33,7 +33,7 @@ it("a grant that the server could not store is not reported (mutex, seed 11)", a
   expect(Number(told[1]?.slice("b has #".length))).toBeGreaterThan(lease.fence);
 });
 
-it("an endless wait that is cancelled leaves the queue, even if the server cannot store that for longer than its lease would last (read/write lock, seed 93300335)", async () => {
+it("a canceled waiter with infinite waitMs leaves the queue, even if Redis is out of memory for longer than its ttlMs (read/write lock, seed 93300335)", async () => {
   const { server, time, a, b } = await scene();
   void a.acquire("name", { ttlMs: 60_000 });
   await time.advance(1000);

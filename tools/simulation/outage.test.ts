@@ -9,7 +9,7 @@ const EVERY_MS = 20_000;
 /** Without cancellation, an acquire's keys would far outlast the outage. */
 const TTL_MS = 3 * HOUR_MS;
 
-it("an hour without the store: few requests, reported losses, and all leases released within 5 s afterwards", async () => {
+it("a client reports its lost lease and throttles cleanup in a one-hour outage, then frees its locks within 5 s", async () => {
   const { time, addClient } = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
   /** `deaf` executes requests but drops their responses. */
   let store: "there" | "deaf" | "away" = "there";

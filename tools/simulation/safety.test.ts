@@ -19,7 +19,7 @@ function failsRun(promise: string): boolean {
   return totals.failed === 1;
 }
 
-it("the checks of exclusion, tokens, whole leases, order and single effects decide a run", () => {
+it("a violation of a lock safety check, such as exclusion, fencing, or queue order, fails the simulation run", () => {
   expect(CHECKS.filter(failsRun)).toEqual([
     ...["well-formed", "exclusion", "capacity", "agreement", "views", "whole-lease", "lock-delay", "fences"],
     ...[
@@ -37,7 +37,7 @@ it("the checks of exclusion, tokens, whole leases, order and single effects deci
   ]);
 });
 
-it("so do the checks of values and jobs, and a run that does not end", () => {
+it("a violation of a value or job check, or a hang, fails the simulation run", () => {
   expect(
     ["updates", "jobs", "writes", "lifetimes", "run", "hangs"].filter((check) => !failsRun(check)),
   ).toEqual([]);

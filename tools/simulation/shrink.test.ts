@@ -27,13 +27,13 @@ function failsWith(...needed: readonly (InjectedFault | undefined)[]) {
 }
 
 describe("shorten", () => {
-  it("keeps the faults that the failure needs", async () => {
+  it("keeps only the faults needed to reproduce the failure", async () => {
     const { rerun } = failsWith(tenth, twentyThird);
     const { injected } = await shorten({ seed: 1 }, "exclusion", rerun, 100);
     expect(injected).toEqual([tenth, twentyThird]);
   });
 
-  it("respects the limit of runs, and returns a failing run", async () => {
+  it("stops at the rerun limit and still returns a failing run", async () => {
     const { rerun, runs } = failsWith(tenth, twentyThird);
     const { injected, violations } = await shorten({ seed: 1 }, "exclusion", rerun, 5);
     // The final confirmation run doesn't count toward the limit.
@@ -42,7 +42,7 @@ describe("shorten", () => {
     expect(violations).toHaveLength(1);
   });
 
-  it("keeps none if the failure needs none", async () => {
+  it("removes all faults if the failure reproduces without them", async () => {
     const { injected } = await shorten({ seed: 1 }, "exclusion", failsWith().rerun, 100);
     expect(injected).toEqual([]);
   });

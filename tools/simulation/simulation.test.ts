@@ -7,9 +7,9 @@ import { PRIMITIVE_NAMES } from "./primitives.ts";
 import { SCENE_NAMES } from "./scenarios.ts";
 import { told } from "./seeds.ts";
 
-describe("a seed", () => {
+describe("a seeded simulation", () => {
   it.each(["mutex", "quorum", "cron", "once"] as const)(
-    "always gives the same run: %s",
+    "produces an identical run for the same seed: %s",
     { timeout: 60_000 },
     async (primitive) => {
       const run = (seed: number) => runKind(CODE, { seed, primitive });
@@ -19,7 +19,7 @@ describe("a seed", () => {
     },
   );
 
-  it("sets no real timer, also for a Worker whose clock has stood still", async () => {
+  it("sets no real timers, even when simulating a Worker whose clock freezes during computation", async () => {
     const setTimeout = vi.spyOn(globalThis, "setTimeout");
     onTestFinished(() => setTimeout.mockRestore());
     const run = await runKind(CODE, {
@@ -32,7 +32,7 @@ describe("a seed", () => {
     expect(setTimeout).not.toHaveBeenCalled();
   });
 
-  it("has no leftover where a call with few requests lets its queue entry expire", {
+  it("reports no leftover state when a caller with maxRequests lets its queue entry expire", {
     timeout: 60_000,
   }, async () => {
     expect(
@@ -41,7 +41,7 @@ describe("a seed", () => {
   });
 
   it.each(PRIMITIVE_NAMES)(
-    "without faults: %s serves all waiters in order",
+    "serves all waiters in order if no faults are injected: %s",
     { timeout: 60_000 },
     async (primitive) => {
       const run = await runKind(CODE, { seed: 11, primitive, scene: "busy", faults: [] });
@@ -58,7 +58,7 @@ describe("a seed", () => {
 
 const document = await readFile(new URL("../../docs/maintainers/simulation.md", import.meta.url), "utf8");
 
-it("docs/maintainers/simulation.md lists every fault and scene", () => {
+it("docs/maintainers/simulation.md lists every fault type and scenario", () => {
   const rows = [...FAULT_KINDS, ...SCENE_NAMES].filter((kind) => !document.includes(`\n| \`${kind}\` | `));
   expect(rows).toEqual([]);
 });

@@ -38,7 +38,7 @@ function verifyAt({ url, token }: { readonly url: string; readonly token: string
 const keys = async () => ((await gateway.command("KEYS", "*")) as unknown[]).map(String).sort();
 const billed = async () => (await gateway.meter.read()).billedCommands;
 
-it("runs doctor and the contract within its limit, and leaves the database as it was", {
+it("npm run verify passes the doctor checks and contract tests within its command limit, and leaves no keys behind", {
   timeout: 180_000,
 }, async () => {
   const { code, output } = await verify().ended;
@@ -54,7 +54,7 @@ it("runs doctor and the contract within its limit, and leaves the database as it
   expect(await billed()).toBeLessThan(MAX_COMMANDS / 4);
 });
 
-it("skips only the subscription tests, and says why, if the server has no event streams", {
+it("npm run verify skips only the subscription tests, and says why, if the server has no event streams", {
   timeout: 180_000,
 }, async () => {
   await using srh = await startSrh();
@@ -66,14 +66,14 @@ it("skips only the subscription tests, and says why, if the server has no event 
   expect(output).toContain("All its keys are deleted.");
 });
 
-it("stops at a limit that is too low, and cleans up within it", async () => {
+it("npm run verify exits with code 1 and cleans up without exceeding --max-commands if the limit is too low", async () => {
   const { code, output } = await verify("--max-commands", "5000").ended;
   expect([code, output]).toEqual([1, expect.stringContaining("limit of billed commands is reached")]);
   expect(await billed()).toBeLessThanOrEqual(5000);
   expect(await keys()).toEqual(OWN_KEYS);
 });
 
-it("cleans up when it is interrupted", async () => {
+it("npm run verify deletes its keys and exits with code 1 on SIGINT", async () => {
   const { child, ended } = verify();
   await vi.waitFor(async () => expect((await keys()).join()).toContain("contract-"), {
     timeout: 50_000,
@@ -84,13 +84,13 @@ it("cleans up when it is interrupted", async () => {
   expect(await keys()).toEqual(OWN_KEYS);
 });
 
-it.each(["many", "10", "1500.5"])("refuses the limit %s before it sends anything", async (limit) => {
+it.each(["many", "10", "1500.5"])("npm run verify exits with code 2 before sending any request if --max-commands is %s", async (limit) => {
   const { code, output } = await verify("--max-commands", limit).ended;
   expect([code, output]).toEqual([2, expect.stringContaining(`--max-commands cannot be ${limit}`)]);
   expect((await gateway.meter.read()).requests).toBe(0);
 });
 
-it("has the same limit in the workflow for a hosted database", () => {
+it("the Upstash CI workflow passes the default command limit to npm run verify", () => {
   const workflow = readFileSync(".github/workflows/upstash.yml", "utf8");
   expect(workflow).toContain(`run: npm run verify -- --max-commands ${MAX_COMMANDS}\n`);
 });

@@ -19,7 +19,7 @@ it("the site's code passes the type check", { timeout: 180_000 }, async () => {
   await expect(runInSite("../node_modules/typescript/bin/tsc", "-p", ".")).resolves.toBeUndefined();
 });
 
-it("every link and image leads to a file of the site, and to an anchor that it has", () => {
+it("every internal link and image points to an existing file and anchor", () => {
   const dead = builtPages().flatMap((page) => {
     const links = [...read(page).matchAll(/<(?:a|img) [^>]*?(?:href|src)="(?!\w+:)([^"]+)"/g)].map(
       ([, link = ""]) => link,
@@ -39,14 +39,14 @@ it("every link and image leads to a file of the site, and to an anchor that it h
   expect(dead).toEqual([]);
 });
 
-it("llms.txt links the guides as Markdown, and not what only maintainers need", () => {
+it("llms.txt links to the Markdown guides and omits maintainer pages", () => {
   const links = [...read("llms.txt").matchAll(/\]\((\/[^)]+)\)/g)].map(([, path = ""]) => path);
   expect(links).toContain(`${BASE}guides/locks.md`);
   expect(links.filter((path) => !fileAt(path) || /maintainers\/|api\/extending/.test(path))).toEqual([]);
 });
 
 describe("npm run docs", () => {
-  it("serves the site on the port that it is given", { timeout: 300_000 }, async () => {
+  it("serves the site on the port given by --port", { timeout: 300_000 }, async () => {
     const port = await freePort();
     const server = spawn(process.execPath, ["run.ts", "--port", String(port)], {
       cwd: SITE,
@@ -63,12 +63,12 @@ describe("npm run docs", () => {
     expect(await (await fetch(address)).text()).toContain('<div id="app">');
   });
 
-  it("refuses a port that is no number", { timeout: 60_000 }, async () => {
+  it("fails if --port isn't a number", { timeout: 60_000 }, async () => {
     await expect(runInSite("run.ts", "--port", "http")).rejects.toThrow("a number from 1 to 65535");
   });
 });
 
-describe("in Chromium", () => {
+describe("the docs site in Chromium", () => {
   let browser: Browser;
   let url: string;
   beforeAll(async () => {
@@ -104,7 +104,7 @@ describe("in Chromium", () => {
   const logged = (page: Page, text: RegExp) =>
     page.locator(".log li", { hasText: text }).first().textContent(SOON);
 
-  it("the front page has the README's install line, the six calls in colour, and the browser", async () => {
+  it("the home page shows the README's install command, six highlighted API calls, and a browser guide link", async () => {
     const page = await open("");
     const install = /^npm install .*$/m.exec(readFileSync(join(SITE, "../README.md"), "utf8"))?.[0];
     expect(await page.locator(".language-sh code").textContent()).toBe(install);
@@ -123,7 +123,7 @@ describe("in Chromium", () => {
     expect(await page.locator('.VPContent a[href*="guides/one-editor"]').count()).toBeGreaterThan(0);
   });
 
-  it.each([360, 1280])("none of its code is cut off at a width of %i px", async (width) => {
+  it.each([360, 1280])("no code block on the home page is cut off at a width of %i px", async (width) => {
     const page = await open("", { viewport: { width, height: 740 } });
     await page.locator(".demo pre").waitFor(SOON);
     const cutOff = await page
@@ -139,14 +139,14 @@ describe("in Chromium", () => {
     expect(cutOff).toEqual([]);
   });
 
-  it("the lock on the front page refuses the late write of a paused holder", async () => {
+  it("the home page demo rejects a stale write from a paused holder", async () => {
     const page = await open("");
     await press(page, "Pause the holder");
     const paused = (await logged(page, /is paused/))?.match(/Client \d+/)?.[0];
     expect(await logged(page, /is refused/)).toContain(paused);
   });
 
-  it("its queue grows with a client, and moves on when the holder is killed", async () => {
+  it("the home page demo queues an added client, and passes the lock on when a killed holder's lease expires", async () => {
     const page = await open("");
     await press(page, "Add a client");
     await page.locator(".queue li", { hasText: "Client 4" }).waitFor(SOON);
@@ -156,7 +156,7 @@ describe("in Chromium", () => {
     expect(await page.locator(".holder.working strong").textContent(SOON)).not.toBe(killed);
   });
 
-  it("the search finds a guide by its words, and a function by its name", async () => {
+  it("search finds guides by keyword and functions by name", async () => {
     const page = await open("contents.html");
     await press(page, "Search");
     const results = () =>
@@ -177,14 +177,14 @@ describe("in Chromium", () => {
     await expect.poll(results, SOON).toContain("api/compat.html#createlockmanager");
   });
 
-  it("a name in a page leads to its description", async () => {
+  it("a type name in the reference overview links to its API documentation", async () => {
     const page = await open("reference/overview.html");
     await page.locator("main").getByRole("link", { name: "RequestOptions", exact: true }).click();
     await page.waitForURL(/api\/locks\.html#requestoptions$/, SOON);
     expect(await page.locator("#requestoptions ~ ul li").first().textContent(SOON)).toMatch(/^ttlMs.*30,000/);
   });
 
-  it("the reference has its own sidebar, and its next page is one of its own", async () => {
+  it("the API reference's sidebar and pager link only to reference pages", async () => {
     const page = await open("reference/api/locks.html");
     const links = await page
       .locator(".VPSidebar a, .pager-link")
@@ -196,7 +196,7 @@ describe("in Chromium", () => {
     expect(await sidebar.locator('a[href$="api/deprecated.html"]').isVisible()).toBe(false);
   });
 
-  it("follows the reader's choice of dark or light", async () => {
+  it("follows the browser's light or dark color scheme", async () => {
     const background = async (colorScheme: "dark" | "light") =>
       (await open("contents.html", { colorScheme })).evaluate(
         () => getComputedStyle(document.body).backgroundColor,
@@ -207,7 +207,7 @@ describe("in Chromium", () => {
     ]);
   });
 
-  it("draws every diagram, and fits every page of the manual into a phone's width", {
+  it("renders every diagram, and fits every documentation page on a phone-width screen", {
     timeout: 600_000,
   }, async () => {
     const page = await open("", PHONE);

@@ -7,8 +7,8 @@ import { SCENES, type Scene } from "./scenarios.ts";
 /** The command limit per script, regardless of the number of waiters or holders. */
 const MOST_COMMANDS = 60;
 
-describe.each(["woken", "polling"])("P13 a stopped script, with waiters that are %s", (way) => {
-  it.each(Object.entries(SCENES))("%s: does no harm after each of its commands", async (_, scene) => {
+describe.each(["woken", "polling"])("P13 an interrupted lock script (waiters are %s)", (way) => {
+  it.each(Object.entries(SCENES))("%s: the lock stays consistent wherever the script is interrupted", async (_, scene) => {
     const simulation = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
     const wrongs: string[] = [];
     let points = 0;

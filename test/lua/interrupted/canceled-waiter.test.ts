@@ -6,7 +6,7 @@ const QUEUE = "holdfast:{n}:queue";
 /** Enough for a few round trips, and far less than a claim window. */
 const PROMPT_MS = 500;
 
-it("P13 a cancelled waiter gets no reservation, though a stopped script has left its entry in the queue", async () => {
+it("P13 a canceled waiter doesn't delay other waiters if an interrupted script left its queue entry behind", async () => {
   const simulation = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
   const cast = new Cast(simulation, MUTEX, "n", true);
 

@@ -30,8 +30,8 @@ function countingClient(f: Fixture) {
   return { locks: createLocks({ store: { run } }), counts };
 }
 
-onEveryEngine("P13 the work of a script is bounded", (f) => {
-  it("for a writer that leaves 300 dead readers, each with its own client", async () => {
+onEveryEngine("P13 the number of Redis commands per script", (f) => {
+  it("stays within the limit when a writer releases a lock with 300 dead readers waiting on separate clients", async () => {
     const name = f.name();
     const { locks, counts } = countingClient(f);
     const writer = await locks.readWrite(name).write.acquire();
@@ -57,7 +57,7 @@ onEveryEngine("P13 the work of a script is bounded", (f) => {
     expect(Math.max(...counts)).toBeLessThanOrEqual(MAX_COMMANDS_FOR_ONE_NAME);
   });
 
-  it("for the release of 100 names with 5 dead waiters each", async () => {
+  it("stays within the limit when releasing 100 locks that each have 5 dead waiters", async () => {
     const names = Array.from({ length: 100 }, () => f.name());
     const { locks, counts } = countingClient(f);
     const lease = await locks.acquireAll(names);
@@ -76,7 +76,7 @@ onEveryEngine("P13 the work of a script is bounded", (f) => {
   });
 });
 
-onEveryEngine("when more leases have expired than one script ends", (f) => {
+onEveryEngine("a semaphore with more expired leases than one script can clean up", (f) => {
   const EXPIRED = 300;
 
   /** A semaphore whose leases have expired unnoticed. Only the last of them has `lastLockDelayMs`. */
@@ -90,7 +90,7 @@ onEveryEngine("when more leases have expired than one script ends", (f) => {
     return pool;
   }
 
-  it("no permit is granted during the lock-delay of one that it has not reached", async () => {
+  it("grants no permit during the lock delay of an expired lease that isn't cleaned up yet", async () => {
     const pool = await abandonedPool(1000, 60_000);
     expect(await pool.tryAcquire()).toBeNull();
     await expect(pool.acquire({ waitMs: 30_000 })).rejects.toMatchObject({ code: "timeout" });
@@ -98,7 +98,7 @@ onEveryEngine("when more leases have expired than one script ends", (f) => {
     expect(await pool.tryAcquire()).not.toBeNull();
   });
 
-  it("a repeated acquire does not revive one that it has not reached", async () => {
+  it("rejects a retried acquire whose lease has expired but isn't cleaned up yet", async () => {
     const pool = f.client().locks.semaphore(f.name(), { permits: 1000 });
     for (let i = 1; i < EXPIRED; i++) await pool.acquire({ ttlMs: 60_000 });
     await pool.acquire({ ttlMs: 61_000, attemptId: "the-last-to-expire" });
@@ -107,12 +107,12 @@ onEveryEngine("when more leases have expired than one script ends", (f) => {
     await expect(pool.tryAcquire({ attemptId: "the-last-to-expire" })).rejects.toThrow(/ended/);
   });
 
-  it("a waiter gets a permit at once if all lock-delays are over", async () => {
+  it("grants a waiter a permit within 500 ms if all lock delays have passed", async () => {
     const pool = await abandonedPool(1000, 1000);
     await expect(pool.acquire({ waitMs: 500 })).resolves.toBeDefined();
   });
 
-  it("the first try gets a permit if they had no lock-delay", async () => {
+  it("grants a permit on the first tryAcquire if the expired leases had no lock delay", async () => {
     const pool = await abandonedPool(0, 0);
     expect(await pool.tryAcquire()).not.toBeNull();
   });

@@ -22,8 +22,8 @@ async function atEveryPoint(
   }
 }
 
-describe("P13 a stopped script", () => {
-  it("a latch is counted down once, and opens for its waiters", async () => {
+describe("P13 a latch or guard script interrupted at any command", () => {
+  it("countDown decrements the latch exactly once, and waiters resume at zero", async () => {
     const points = await atEveryPoint(async (_, cast, stop) => {
       const latch = (who = cast.other()) => who.latch(cast.name, { count: 2 });
       const waiting = latch().wait({ waitMs: 60_000 });
@@ -38,7 +38,7 @@ describe("P13 a stopped script", () => {
     expect(points).toBeGreaterThan(2);
   });
 
-  it("a guarded write has happened if it is reported, and no smaller fencing token follows it", async () => {
+  it("a successful guard.set stores its value, and a later write with a lower fencing token is stale", async () => {
     const points = await atEveryPoint(async (_, cast, stop) => {
       const guard = () => {
         const { url, fetch, clock } = cast.client();
@@ -59,8 +59,8 @@ describe("P13 a stopped script", () => {
 
 describe("P13 no script runs more than 60 commands", () => {
   it.each([
-    ["a writer lets 100 readers in", 100, 0],
-    ["forceRelease of 300 holders", 0, 300],
+    ["when a writer releases a lock with 100 readers waiting", 100, 0],
+    ["when forceRelease removes 300 holders", 0, 300],
   ])("%s", async (_, waiting, holding) => {
     const simulation = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
     const cast = new Cast(simulation, MUTEX, "many", true);

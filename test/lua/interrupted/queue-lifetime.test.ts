@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { startSimulation } from "../../../packages/dev/testing/simulation/index.ts";
 import { Cast, MUTEX, settled } from "./clients.ts";
 
-it("P13 the queue keeps a TTL after a script that was stopped when it had skipped a waiter", async () => {
+it("P13 the queue key still gets a TTL after a script is interrupted while skipping a waiter", async () => {
   const simulation = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
   const { command } = simulation.server;
   const cast = new Cast(simulation, MUTEX, "n", true);

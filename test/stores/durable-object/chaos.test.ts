@@ -29,12 +29,12 @@ const IN_NODE: Omit<Scene, "fault"> = {
 };
 
 const SCENES: Readonly<Record<string, Scene>> = {
-  "the object is aborted under the requests of a Worker": {
+  "the Durable Object is aborted during a Worker's requests": {
     fault: crash,
     hold: (...args) => callInWorker(runtime, "hold", ...args),
     once: (...args) => callInWorker(runtime, "once", ...args),
   },
-  "workerd is killed and restarted under clients that live on": { ...IN_NODE, fault: runtime.killAndRestart },
+  "workerd is killed and restarted while clients keep running": { ...IN_NODE, fault: runtime.killAndRestart },
 };
 
 /** Starts 16 clients that each repeat their step until stopped. */
@@ -99,7 +99,7 @@ function violationsIn(holds: readonly Hold[]): string[] {
 }
 
 it.each(Object.entries(SCENES))(
-  "P1 P2 P3 leases exclude, tokens increase and keys run once while %s",
+  "P1 P2 P3 mutual exclusion holds, fencing tokens increase, and once runs each key once when %s",
   { timeout: 180_000 },
   async (_, scene) => {
     const namespace = crypto.randomUUID();

@@ -13,9 +13,9 @@ const runtime = withRuntime();
 describe.each([
   { state: "that stays in memory", evicts: false, seed: 2 * SEED - 1 },
   { state: "that is evicted before each command", evicts: true, seed: 2 * SEED },
-])("an object $state", ({ evicts, seed }) => {
+])("a Durable Object $state", ({ evicts, seed }) => {
   it.each(Object.entries(SUBJECTS))(
-    `%s: agrees with the memory store in ${MOVES} moves`,
+    `%s: matches the memory store over ${MOVES} random operations`,
     // Shrinking a failing sequence is slow.
     { timeout: 600_000 },
     async (_, subject) => {

@@ -43,8 +43,8 @@ function failingAtFirst(...errors: (object | undefined)[]) {
 
 const objectError = (message: string, flags = {}) => Object.assign(new Error(message), flags);
 
-describe("a call that fails", () => {
-  it("is repeated on a new stub if the error is retryable or the object was reset, and each retry is an event", async () => {
+describe("a failed Durable Object call", () => {
+  it("is retried on a new stub after a retryable error or an object reset, emitting retried each time", async () => {
     const { counts, store } = failingAtFirst(
       objectError("Network connection lost.", { retryable: true }),
       objectError("Durable Object reset because its code was updated.", { durableObjectReset: true }),
@@ -57,7 +57,7 @@ describe("a call that fails", () => {
     await lease.release();
   });
 
-  it("is repeated after an internal error that is not marked as retryable, so that a trigger is not lost", async () => {
+  it("is retried after an internal error that isn't marked retryable, so the cron job still runs", async () => {
     const { store } = failingAtFirst(objectError("internal error; reference = 7r2kq"));
     const report = vi.fn();
     const trigger = { cron: "0 3 * * *", scheduledTime: Date.UTC(2026, 0, 1, 3), noRetry() {} };
@@ -65,7 +65,7 @@ describe("a call that fails", () => {
     expect(report).toHaveBeenCalledOnce();
   });
 
-  it("is never repeated if the object is overloaded, even if it is retryable and its caller would wait", async () => {
+  it("isn't retried if the object is overloaded, even if the error is retryable and waitMs is set", async () => {
     const cause = objectError("Durable Object is overloaded.", { overloaded: true, retryable: true });
     const { store } = failingAtFirst(cause);
     const sent: string[] = [];
@@ -81,7 +81,7 @@ describe("a call that fails", () => {
     expect(sent.filter((name) => name === "acquire")).toHaveLength(1);
   });
 
-  it("leaves an overloaded object about a call a second, however many callers have something to cancel", async () => {
+  it("causes fewer than 200 requests to an overloaded object when 120 calls fail over a minute", async () => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
     const fetch = vi.fn(() => Promise.reject(objectError("Too many requests queued.", { overloaded: true })));
@@ -97,13 +97,13 @@ describe("a call that fails", () => {
     expect(fetch.mock.calls.length).toBeLessThan(200);
   });
 
-  it("does not keep calls from other objects than the one that is overloaded", async () => {
+  it("doesn't block calls to other objects if one object is overloaded", async () => {
     const { store } = failingAtFirst(objectError("Too many requests queued.", { overloaded: true }));
     await expect(createLocks({ store }).inspect("name")).rejects.toThrow("overloaded");
     expect(await createLocks({ store, namespace: "calm" }).inspect("name")).toMatchObject({ held: false });
   });
 
-  it("does not lose the result of a function that has run while the object became overloaded", async () => {
+  it("doesn't lose a once result if the object becomes overloaded after the function starts", async () => {
     const cause = objectError("Durable Object is overloaded.", { overloaded: true });
     const once = createOnce({ store: failingAtFirst(undefined, cause).store });
     expect(await once("overloaded", () => "first")).toMatchObject({ result: "first" });
@@ -114,7 +114,7 @@ describe("a call that fails", () => {
   it.each([
     ["Too many subrequests.", { code: "unavailable" }],
     ["database or disk is full: SQLITE_FULL", { code: "refused", reason: "out-of-memory" }],
-  ])("is not repeated after %s", async (message, expected) => {
+  ])('is not retried after the error "%s"', async (message, expected) => {
     const { counts, store } = failingAtFirst(objectError(message));
     await expect(createLocks({ store }).inspect("name")).rejects.toMatchObject({
       ...expected,
@@ -124,7 +124,7 @@ describe("a call that fails", () => {
   });
 });
 
-it("a reached spending cap is refused with the reason quota", async () => {
+it("once rejects with code refused and reason quota if the account's spending cap is exceeded", async () => {
   const cause = objectError("Exceeded the account's spending cap for Durable Objects.", { overloaded: true });
   const store = durableObjectStore({
     idFromName: String,
@@ -137,7 +137,7 @@ it("a reached spending cap is refused with the reason quota", async () => {
   });
 });
 
-describe("a used-up allowance of the free plan", () => {
+describe("an exhausted free-tier quota", () => {
   const usedUp = (what: string, flags = {}) =>
     objectError(`Exceeded allowed ${what} in Durable Objects free tier.`, flags);
 
@@ -145,7 +145,7 @@ describe("a used-up allowance of the free plan", () => {
     usedUp("rows written"),
     usedUp("rows read", { retryable: true, durableObjectReset: true }),
     usedUp("volume of requests", { overloaded: true }),
-  ])("is refused with the reason quota, and is not repeated: $message", async (cause) => {
+  ])("rejects calls with code refused and reason quota, without retrying: $message", async (cause) => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
     const fetch = vi.fn(() => Promise.reject(cause));
@@ -167,7 +167,7 @@ describe("a used-up allowance of the free plan", () => {
     expect(work).not.toHaveBeenCalled();
   });
 
-  it("does not turn a grant that is stored into a refusal, if only the alarm cannot be set", async () => {
+  it("doesn't fail an acquire if the lease is stored and only setting the alarm fails", async () => {
     const object = watch(runtime, "last-row", { now: () => START_MS });
     const locks = createLocks({ store: durableObjectStore(real), namespace: "last-row" });
     await object.refuseNextAlarm(usedUp("rows written").message);
@@ -178,15 +178,15 @@ describe("a used-up allowance of the free plan", () => {
   });
 });
 
-describe("a binding", () => {
-  it("of the class works", async () => {
+describe("the Durable Object binding", () => {
+  it("works if it points to the HoldfastObject class", async () => {
     expect(await callInWorker(runtime, "inspectWith", "HOLDFAST")).toMatchObject({
       name: "name",
       held: false,
     });
   });
 
-  it("at module scope serves locks, once, idempotent and cloudflareCron in each request", async () => {
+  it("works across requests for locks, once, idempotent, and cloudflareCron when used at module scope", async () => {
     const callEach = () => callObject(runtime, { method: "callEach", args: [], now: START_MS });
     const first = ["lock", "once", "idempotent", "cron"];
     expect(await callEach()).toEqual(first);
@@ -199,7 +199,7 @@ describe("a binding", () => {
     ["Counter", "must point to the HoldfastObject class"],
     ["WithoutFetch", "must point to the HoldfastObject class"],
     ["WithoutSqlite", "with SQLite storage"],
-  ])("%s is refused with the configuration that it needs", async (binding, problem) => {
+  ])("rejects an invalid binding (%s) with an error that shows the required configuration", async (binding, problem) => {
     const error = await callInWorker(runtime, "inspectWith", binding).catch((error: unknown) => error);
     expect(error).toMatchObject(invalid(problem));
     expect(error).toMatchObject(
@@ -208,14 +208,14 @@ describe("a binding", () => {
     expect(error).toMatchObject(invalid('"new_sqlite_classes": ["HoldfastObject"]'));
   });
 
-  it("of a class that the main module does not export fails with that likely cause", async () => {
+  it("rejects with unavailable and names the likely cause if the main module doesn't export the class", async () => {
     await expect(callInWorker(runtime, "inspectWith", "NotExported")).rejects.toMatchObject({
       code: "unavailable",
       message: expect.stringMatching(/internal error.*does not export the HoldfastObject class.*script_name/),
     });
   });
 
-  it("that is in env, while no store was passed, is named in the place of Redis' variables", async () => {
+  it("the error suggests durableObjectStore(env.HOLDFAST) if env has the binding but no store is passed", async () => {
     const [env, ctx] = [{ HOLDFAST: real }, { waitUntil() {} }];
     const order = idempotent((_request: Request, _env: object, _ctx: object) => new Response());
     const calls = [
@@ -229,7 +229,7 @@ describe("a binding", () => {
       );
   });
 
-  describe.each(["cloudflareCron", "idempotent"])("that %s is given wrongly", (wrapper) => {
+  describe.each(["cloudflareCron", "idempotent"])("passed incorrectly to %s", (wrapper) => {
     async function callWith(options: object) {
       const [env, ctx] = [{ HOLDFAST: real }, { waitUntil() {} }];
       if (wrapper === "cloudflareCron")
@@ -240,20 +240,20 @@ describe("a binding", () => {
     type Env = { HOLDFAST: HoldfastBinding };
 
     it.each([
-      ["as the store", { store: real }, "For this binding, use durableObjectStore(env.HOLDFAST)"],
+      ["passed directly as the store option", { store: real }, "For this binding, use durableObjectStore(env.HOLDFAST)"],
       [
-        "as the result of the function",
+        "returned directly by the store function",
         { store: (_: unknown, env: Env) => env.HOLDFAST },
         "For this binding, use durableObjectStore(env.HOLDFAST)",
       ],
       [
-        "from the first argument",
+        "read from the store function's first argument",
         { store: (env: Env) => durableObjectStore(env.HOLDFAST) },
         "gets env as its second argument",
       ],
-      ["only in env", {}, `${wrapper} found no database`],
-      ["only in env", {}, "{ store: (_, env) => durableObjectStore(env.HOLDFAST) }"],
-    ])("%s gets advice that fits", async (_, options, advice) => {
+      ["only in env (says no database was found)", {}, `${wrapper} found no database`],
+      ["only in env (suggests a store function)", {}, "{ store: (_, env) => durableObjectStore(env.HOLDFAST) }"],
+    ])("the error explains the mistake if the binding is %s", async (_, options, advice) => {
       await expect(callWith(options)).rejects.toMatchObject(invalid(advice));
     });
   });
@@ -261,7 +261,7 @@ describe("a binding", () => {
   it.each([
     ["idempotency", () => idempotency()],
     ["lockRoute", () => lockRoute(() => "order")],
-  ])("that Hono's %s finds only in env gets advice with its context", async (name, middleware) => {
+  ])("Hono's %s middleware suggests a store function using c.env if no store is passed", async (name, middleware) => {
     vi.stubGlobal("WebSocketPair", class {});
     onTestFinished(() => void vi.unstubAllGlobals());
     const app = new Hono()
@@ -272,7 +272,7 @@ describe("a binding", () => {
     expect(answer).toContain("{ store: (c) => durableObjectStore(c.env.HOLDFAST) }");
   });
 
-  it("may be a memory store in a test under Node, which the error for a missing one says", async () => {
+  it("can be replaced by memoryStore() in Node tests, as the missing-binding error suggests", async () => {
     const env = { HOLDFAST: memoryStore() };
     await createLocks({ store: durableObjectStore(env.HOLDFAST) }).request("name", async () => {
       expect(await createLocks({ store: durableObjectStore(env.HOLDFAST) }).tryAcquire("name")).toBeNull();
@@ -283,7 +283,7 @@ describe("a binding", () => {
     );
   });
 
-  it("may be missing while a build imports the module, but anything else is refused at once", () => {
+  it("can be undefined when the store is created, but any other invalid value throws immediately", () => {
     const create = (binding: unknown) => () => durableObjectStore(binding as HoldfastBinding);
     expect(create(undefined)).not.toThrow();
     for (const wrong of [null, "HOLDFAST", { HOLDFAST: real }])
@@ -291,7 +291,7 @@ describe("a binding", () => {
   });
 });
 
-it("what needs Redis says so, and sends nothing", async () => {
+it("transactions, Lua scripts, quorums, and lockService reject a Durable Object store without calling it", async () => {
   const { counts, store } = failingAtFirst();
   await expect(createLocks({ store }).transaction("name", [], () => [])).rejects.toMatchObject(
     invalid("needs a single Redis database"),

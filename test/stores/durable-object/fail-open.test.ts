@@ -15,7 +15,7 @@ function failingWith(message: string, flags: object) {
   return createLocks({ store: durableObjectStore({ idFromName: String, get: () => ({ fetch }) }) });
 }
 
-it("lockedIfPossible uses the lock while the object is healthy", async () => {
+it("lockedIfPossible takes a free lock and times out on a held lock if the Durable Object is healthy", async () => {
   const locks = createLocks({ store: durableObjectStore(forwardingBinding(runtime)) });
   const options = { answerWithinMs: 15_000, waitMs: 0 };
   expect(await outcomeOf(locks, "free", options)).toBe("locked");
@@ -31,11 +31,11 @@ it.each([
   ["Durable Object is overloaded.", { overloaded: true, retryable: true }, "unavailable"],
   ["Too many subrequests.", {}, "unavailable"],
   ["internal error; reference = 7r2kq", {}, "unavailable"],
-])("lockedIfPossible after %j with %j: %s", async (message, flags, outcome) => {
+])("after the error %j with flags %j, the outcome of lockedIfPossible is %s", async (message, flags, outcome) => {
   expect(await outcomeOf(failingWith(message, flags), "name", { waitMs: 1000 })).toBe(outcome);
 });
 
-it("lockedIfPossible rejects for a missing binding", async () => {
+it("lockedIfPossible rejects with invalid-argument if the binding is missing", async () => {
   const locks = createLocks({ store: durableObjectStore(undefined as never) });
   expect(await outcomeOf(locks, "name")).toBe("invalid-argument");
 });

@@ -64,8 +64,8 @@ async function loadRecordedRows(namespace: string): Promise<void> {
     await watch(runtime, namespace).sql(statement);
 }
 
-describe("version 1", () => {
-  it("its calls get the answers that they got, and leave the same rows", async () => {
+describe("compatibility with version 1 of the protocol and storage format", () => {
+  it("replaying the recorded calls produces the recorded responses and rows", async () => {
     expect(new Set(CALLS.map(({ call }) => call.command))).toEqual(new Set(Object.keys(COMMANDS)));
     const [replayed, recorded] = [newNamespace(), newNamespace()];
     for (const [i, { call, answer }] of CALLS.entries())
@@ -77,7 +77,7 @@ describe("version 1", () => {
   it.each([
     ["*/5 * * * *", 90],
     ["0 0 1 1 *", 365 + 90],
-  ])("its call keeps a job with the schedule %s listed for at least %i days", async (schedule, days) => {
+  ])("a version 1 begin call keeps a job with the schedule %s listed for at least %i days", async (schedule, days) => {
     const { namespace } = newNamespace();
     const { call } = CALLS.find(({ call, answer }) => call.command === "begin" && answer.reply.attempt === 1);
     await post(namespace, { ...call, namespace, args: [{ ...call.args[0], schedule }] });
@@ -86,7 +86,7 @@ describe("version 1", () => {
     expect(jobs).toMatchObject([{ job: "report", schedule }]);
   });
 
-  it("its rows open whole", async () => {
+  it("the current code reads the locks, latches, values, results, and jobs in the recorded rows", async () => {
     const { namespace, store, locks, once, cron } = newNamespace("holdfast");
     await loadRecordedRows(namespace);
 
@@ -111,8 +111,8 @@ describe("version 1", () => {
   });
 });
 
-describe("a newer version", () => {
-  it("of a record is refused, the command writes nothing, and lists go on without it", async () => {
+describe("a version mismatch", () => {
+  it("a command rejects a record in a newer format and writes nothing, while list still returns other locks", async () => {
     const { namespace, locks, sql, rows } = newNamespace();
     await locks.acquire("a", { ttlMs: 1000 }).then((lease) => lease.release());
     await locks.acquire("z");
@@ -133,7 +133,7 @@ describe("a newer version", () => {
     expect((await locks.list()).locks.map(({ name }) => name)).toContain("z");
   });
 
-  it("of a Worker is refused, and so is a command that the object does not know", async () => {
+  it("the object rejects a call with a newer protocol version or an unknown command", async () => {
     const error = { code: "refused", message: expect.stringContaining("the Worker runs a newer version") };
     const { call } = CALLS[0];
     expect(await post("older", call, PROTOCOL_VERSION + 1)).toEqual({ error });
@@ -141,7 +141,7 @@ describe("a newer version", () => {
     expect(await newNamespace("older").locks.inspect("held")).toMatchObject({ held: false });
   });
 
-  it("of an object is refused", async () => {
+  it("the store rejects a response from an object with a newer protocol version", async () => {
     const fetch = async () =>
       new Response("other", { headers: { [VERSION_HEADER]: String(PROTOCOL_VERSION + 1) } });
     const locks = createLocks({ store: durableObjectStore({ idFromName: String, get: () => ({ fetch }) }) });
@@ -152,15 +152,15 @@ describe("a newer version", () => {
   });
 });
 
-describe("what is larger than a row", { timeout: 180_000 }, () => {
-  it("a result of the greatest length is remembered", async () => {
+describe("data larger than one SQLite row", { timeout: 180_000 }, () => {
+  it("once stores and returns a result of the maximum length", async () => {
     const { once } = newNamespace();
     const result = "€".repeat(999_998);
     await once("key", () => result, { maxResultLength: 1_000_000 });
     expect((await once("key", () => "again")).result === result).toBe(true);
   });
 
-  it("a value keeps its surrogate pairs wherever it is split, and leaves no rows behind when it shrinks", async () => {
+  it("a value split across rows keeps surrogate pairs intact, and its extra rows are deleted when it shrinks", async () => {
     const { locks, sql } = newNamespace();
     const laterParts = () => sql("SELECT id FROM holdfast WHERE id % 1000 > 0");
     await locks.update("key", () => "small");
@@ -176,7 +176,7 @@ describe("what is larger than a row", { timeout: 180_000 }, () => {
   });
 });
 
-it("the JSON of rows and calls keeps maps, Infinity, undefined, and objects that look like its tags", () => {
+it("encode and decode preserve Maps, Infinity, undefined, and objects that resemble type tags", () => {
   const value = [
     new Map([["a", Number.POSITIVE_INFINITY]]),
     undefined,
@@ -187,7 +187,7 @@ it("the JSON of rows and calls keeps maps, Infinity, undefined, and objects that
   expect(decode(encode(value))).toStrictEqual(value);
 });
 
-it("tokens increase when a name is forgotten and the clock then goes back", async () => {
+it("fencing tokens increase even if the lock's record expires and the clock then moves backward", async () => {
   let now = START_MS;
   const locks = createLocks({ store: objectStore(runtime, { now: () => now }), namespace: "clock" });
   const first = await locks.acquire("name");

@@ -31,7 +31,7 @@ function newScene() {
   return { clock, network, events, background, locks, rival, isHeld };
 }
 
-it("P4 a grant whose answer never comes is released when the caller gives up", async () => {
+it("P4 a granted lock is released if the response never arrives and the caller aborts", async () => {
   const { network, background, locks, isHeld } = newScene();
   const caller = new AbortController();
   network.fail({ action: "hang", afterExecuting: true });
@@ -43,7 +43,7 @@ it("P4 a grant whose answer never comes is released when the caller gives up", a
   expect(await isHeld()).toBe(false);
 });
 
-it("P5 P14 the object holds a lease for its whole TTL, and its holder learns of the end first", async () => {
+it("P5 P14 a lock stays held for its full TTL, and the holder's signal aborts before anyone else gets it", async () => {
   const { clock, locks, rival } = newScene();
   const lease = await locks.acquire("name", { ttlMs: TTL_MS });
   await clock.advance(TTL_MS - 1);
@@ -53,7 +53,7 @@ it("P5 P14 the object holds a lease for its whole TTL, and its holder learns of 
   expect((await rival.tryAcquire("name"))?.fence).toBeGreaterThan(lease.fence);
 });
 
-it("P5 a holder learns of a forced release at its next renewal", async () => {
+it("P5 the holder's signal aborts at the next renewal after forceRelease", async () => {
   const { clock, locks, rival } = newScene();
   const lease = await locks.acquire("name", { ttlMs: TTL_MS, renew: true });
   await rival.forceRelease("name");
@@ -62,7 +62,7 @@ it("P5 a holder learns of a forced release at its next renewal", async () => {
   expect(lease.signal.reason).toMatchObject({ code: "lost", reason: "taken" });
 });
 
-it("P8 P15 renewal outlasts an outage, and ends at maxHoldMs", async () => {
+it("P8 P15 automatic renewal survives dropped requests and stops at maxHoldMs", async () => {
   const { clock, network, locks, isHeld } = newScene();
   const maxHoldMs = 1.25 * TTL_MS;
   const lease = await locks.acquire("name", { ttlMs: TTL_MS, renew: { maxHoldMs } });
@@ -75,7 +75,7 @@ it("P8 P15 renewal outlasts an outage, and ends at maxHoldMs", async () => {
   expect([lease.signal.aborted, await isHeld()]).toEqual([true, false]);
 });
 
-it("P10 errors, events and inspection contain no owner and no attempt id", async () => {
+it("P10 errors, events, and inspect results contain no owner token or attempt ID", async () => {
   const { network, events, locks } = newScene();
   const attemptId = "attempt-id-of-the-caller";
   const lease = await locks.acquire("name", { attemptId });
@@ -90,7 +90,7 @@ it("P10 errors, events and inspection contain no owner and no attempt id", async
   for (const secret of [attemptId, lease.owner]) expect(text).not.toContain(secret);
 });
 
-it("P12 bad input is refused before any request", async () => {
+it("P12 acquire rejects invalid arguments before sending a request", async () => {
   const { network, locks } = newScene();
   await expect(locks.acquire("")).rejects.toMatchObject({ code: "invalid-argument" });
   await expect(locks.acquire("name", { ttlMs: -1 })).rejects.toMatchObject({ code: "invalid-argument" });

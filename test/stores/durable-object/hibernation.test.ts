@@ -22,8 +22,8 @@ async function hibernates(namespace: string): Promise<boolean> {
   return false;
 }
 
-describe.concurrent("an object hibernates", () => {
-  it("while a lease is held, and still has that lease", async ({ expect }) => {
+describe.concurrent("a Durable Object", () => {
+  it("hibernates while a lease is held, and still has the lease after waking", async ({ expect }) => {
     const namespace = crypto.randomUUID();
     const locks = createLocks({ store: objectStore(runtime), namespace });
     const lease = await locks.acquire("name", LONG);
@@ -32,7 +32,7 @@ describe.concurrent("an object hibernates", () => {
     expect(await lease.release()).toBe("released");
   });
 
-  it("while a waiter listens, and wakes that waiter afterwards", async ({ expect }) => {
+  it("hibernates while a waiter is subscribed, and still notifies the waiter on release", async ({ expect }) => {
     const namespace = crypto.randomUUID();
     const held = await createLocks({ store: objectStore(runtime), namespace }).acquire("name", LONG);
     // This client's clock is frozen, so it doesn't poll. Only a notification can wake it.

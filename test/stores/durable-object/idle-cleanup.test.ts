@@ -49,7 +49,7 @@ function newNamespace() {
 
 const EMPTY = { rows: 0, alarmAt: null };
 
-it("P9 locks leave no row and no alarm, even if their holders and waiters have died", async () => {
+it("P9 locks leave no rows or alarm after a day, even if their holders and waiters died", async () => {
   const { object, options, locks, idleFor } = newNamespace();
   await locks.request("released", () => {});
   // This client's clock is frozen, so it sends no follow-up requests.
@@ -64,7 +64,7 @@ it("P9 locks leave no row and no alarm, even if their holders and waiters have d
   expect(await idleFor(DAY_MS)).toEqual(EMPTY);
 });
 
-it("P9 a lock that stays in use keeps nothing of waiters that have died or given up", async () => {
+it("P9 a lock that stays in use eventually drops its entries for dead and canceled waiters", async () => {
   const { object, options, idleFor } = newNamespace();
   const commands = lockCommands(options.store, options.namespace, undefined);
   const target = mutex("busy");
@@ -85,7 +85,7 @@ it("P9 a lock that stays in use keeps nothing of waiters that have died or given
   for (const attempt of ["skipped", "gave-up"]) expect.soft(await stored()).not.toContain(attempt);
 });
 
-it("P9 results, jobs, latches and values are kept for their time, and then leave no row and no alarm", async () => {
+it("P9 results, jobs, latches, and values leave no rows or alarm after their retention period", async () => {
   const { locks, cron, once, idleFor } = newNamespace();
   const large = "€".repeat(900_000);
   await once("small", () => "first", { keepForMs: DAY_MS });
@@ -102,13 +102,13 @@ it("P9 results, jobs, latches and values are kept for their time, and then leave
   expect(await idleFor(1000 * DAY_MS)).toEqual(EMPTY);
 });
 
-it("P9 more rows than a sweep takes at once are all deleted", async () => {
+it("P9 cleanup deletes all expired rows even if they don't fit in one batch", async () => {
   const { object, idleFor } = newNamespace();
   await object.fill(0, 1100);
   expect(await idleFor(1000 * DAY_MS)).toEqual(EMPTY);
 });
 
-it("a day's sweeps read each row at most five times, also while rows expire one after another", async () => {
+it("cleanup averages at most five reads per row per day, even if rows expire every hour", async () => {
   const { object, once, idleFor } = newNamespace();
   const keys = 48;
   for (let key = 1; key <= keys; key++) await once(`event:${key}`, () => 1, { keepForMs: key * HOUR_MS });
@@ -120,7 +120,7 @@ it("a day's sweeps read each row at most five times, also while rows expire one 
   expect(read).toBeLessThanOrEqual(5 * keys);
 });
 
-it("P9 a job stays listed until 90 days after the next time of its schedule, and no longer", async () => {
+it("P9 a job is listed until 90 days after its next scheduled time, and then removed", async () => {
   const { cron, idleFor } = newNamespace();
   await cron.run({ job: "invoices", schedule: "0 0 1 * *", keepForMs: DAY_MS }, () => 1);
   await idleFor((31 + 90) * DAY_MS - MINUTE_MS);
@@ -129,7 +129,7 @@ it("P9 a job stays listed until 90 days after the next time of its schedule, and
   expect((await cron.status()).jobs).toEqual([]);
 });
 
-it("P9 a namespace that has become empty works again, with greater tokens, and becomes empty again", async () => {
+it("P9 a fully cleaned-up namespace issues higher fencing tokens when reused, and is cleaned up again", async () => {
   const { locks, idleFor } = newNamespace();
   const first = await locks.request("name", ({ fence }) => fence);
   expect(await idleFor(DAY_MS)).toEqual(EMPTY);
@@ -137,7 +137,7 @@ it("P9 a namespace that has become empty works again, with greater tokens, and b
   expect(await idleFor(DAY_MS)).toEqual(EMPTY);
 });
 
-it("reading an unused namespace leaves no row and no alarm", async () => {
+it("reading an unused namespace creates no rows or alarm", async () => {
   const { locks, cron, once, idleFor } = newNamespace();
   await Promise.all([
     locks.inspect("name"),

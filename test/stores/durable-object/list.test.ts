@@ -11,10 +11,10 @@ const runtime = withRuntime();
 const LONG = { ttlMs: 3_600_000 };
 
 describe.each([
-  ["an object", () => objectStore(runtime)],
+  ["a Durable Object", () => objectStore(runtime)],
   ["the memory store", () => memoryStore()],
-])("the list of %s", (_, createStore) => {
-  it("has the lock of a key or an occurrence only while it runs", async () => {
+])("listing locks and jobs in %s", (_, createStore) => {
+  it("includes the lock for a once key or cron occurrence only while its function runs", async () => {
     const options = { store: createStore(), namespace: crypto.randomUUID() };
     const [locks, once] = [createLocks(options), createOnce(options)];
     const listNames = async () => (await locks.list()).locks.map(({ name }) => name).sort();
@@ -29,7 +29,7 @@ describe.each([
     { table: "tasks", key: "a", value: {} },
     '{"table":"tasks","key":"a"}',
     { holders: [{}], waiters: [{}] },
-  ])("is the same whatever names, metadata and results contain: %j", async (metadata) => {
+  ])("isn't affected by names, metadata, or results that resemble stored records: %j", async (metadata) => {
     const options = { store: createStore(), namespace: crypto.randomUUID() };
     const [locks, cron] = [createLocks(options), createCron(options)];
     const name = 'tasks","key":';
@@ -41,7 +41,7 @@ describe.each([
   });
 });
 
-it("finished keys add no page to the list of an object, and its pages miss no lock among them", async () => {
+it("locks.list needs no extra pages for 1,000 finished once keys, and misses no lock when paginating", async () => {
   const now = () => START_MS;
   const locks = createLocks({ store: objectStore(runtime, { now }), namespace: "busy" });
   const held = Array.from({ length: 30 }, (_, i) => `held-${i}`).sort();
@@ -60,7 +60,7 @@ it("finished keys add no page to the list of an object, and its pages miss no lo
   expect(pages.length).toBeGreaterThan(2);
 });
 
-it("an object lists the free lock of a key for which somebody waits", async () => {
+it("locks.list includes a once key's lock that has a waiter but no holder", async () => {
   let time = START_MS;
   const options = {
     store: objectStore(runtime, { now: () => time }),
@@ -79,7 +79,7 @@ it("an object lists the free lock of a key for which somebody waits", async () =
   await expect(waiting).rejects.toThrow();
 });
 
-it("an object lists a held lock that stands behind a result of several rows", async () => {
+it("locks.list includes a held lock that's stored after a result spanning several rows", async () => {
   let time = START_MS;
   const options = { store: objectStore(runtime, { now: () => time }), namespace: "large" };
   const locks = createLocks(options);

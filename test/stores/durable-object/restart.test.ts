@@ -12,8 +12,8 @@ const runtime = withRuntime();
 describe.each([
   { fault: "the object is aborted", restart: (namespace: string) => watch(runtime, namespace).crash() },
   { fault: "workerd is killed", restart: runtime.killAndRestart },
-])("after $fault", ({ restart }) => {
-  it("P1 a lease still holds", async () => {
+])("the Durable Object store after $fault", ({ restart }) => {
+  it("P1 a lock acquired earlier is still held", async () => {
     const namespace = crypto.randomUUID();
     const locks = createLocks({ store: objectStore(runtime), namespace });
     const lease = await locks.acquire("name", LONG);
@@ -22,7 +22,7 @@ describe.each([
     expect(await lease.release()).toBe("released");
   });
 
-  it("P2 tokens increase, even if the clock is behind then", async () => {
+  it("P2 fencing tokens increase even if the clock has moved backward", async () => {
     const namespace = crypto.randomUUID();
     let time = START_MS;
     const now = () => time;
@@ -37,7 +37,7 @@ describe.each([
   });
 });
 
-it("an object whose storage was emptied serves the next call and its alarm", async () => {
+it("a Durable Object still handles calls and alarms after its storage is wiped", async () => {
   const namespace = crypto.randomUUID();
   const once = createOnce({ store: objectStore(runtime), namespace });
   const object = watch(runtime, namespace);
@@ -49,7 +49,7 @@ it("an object whose storage was emptied serves the next call and its alarm", asy
   expect(await object.look()).toMatchObject({ instances: 1, rows: 0 });
 });
 
-it("P3 requests whose replies are lost in a crash are repeated, and take effect once", async () => {
+it("P3 acquire and release are retried and take effect once if a crash loses their responses", async () => {
   const namespace = crypto.randomUUID();
   const network = faultyFetch(async (...request) => {
     const response = await fetch(...request);

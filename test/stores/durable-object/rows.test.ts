@@ -49,7 +49,7 @@ async function countRows(round: string) {
   return counted;
 }
 
-it("a command reads and writes as many rows among 10,000 names, jobs and keys as among 1,000", async () => {
+it("rows read and written per operation stay about the same from 1,000 to 10,000 locks, jobs, and keys", async () => {
   await object.fill(0, 1000);
   // The first use of a table or an alarm may cost more.
   await countRows("a");

@@ -67,8 +67,8 @@ function start({ enable, tick }: Runner) {
 
 const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
-describe.each(WITH_TIMERS)("$runner fakes $fakes", (runner) => {
-  it("a function keeps its lock for longer than its lease, and a second call times out", async () => {
+describe.each(WITH_TIMERS)("the memory store when $runner fakes $fakes", (runner) => {
+  it("locks.request keeps the lock past its TTL while the callback runs, and a second request times out", async () => {
     const { locks, advance } = start(runner);
     const first = locks.request("order", (lease) => sleep(60_000).then(() => lease.signal.aborted));
     let second = "waiting";
@@ -86,7 +86,7 @@ describe.each(WITH_TIMERS)("$runner fakes $fakes", (runner) => {
     expect(await first).toBe(false);
   });
 
-  it("a waiter gets the lock when a lease expires, and not before its holder knows", async () => {
+  it("a waiter gets the lock when the lease expires, but only after the holder's signal aborts", async () => {
     const { locks, advance } = start(runner);
     const dead = await locks.acquire("order", { ttlMs: 30_000 });
     let wasAborted: boolean | undefined;
@@ -98,7 +98,7 @@ describe.each(WITH_TIMERS)("$runner fakes $fakes", (runner) => {
     await next;
   });
 
-  it("a lease ends in the store although nobody waits for it", async () => {
+  it("a lease expires even if there are no waiters", async () => {
     const { locks, advance } = start(runner);
     await locks.acquire("order", { ttlMs: 30_000 });
     await advance(25_000);
@@ -107,7 +107,7 @@ describe.each(WITH_TIMERS)("$runner fakes $fakes", (runner) => {
     expect(await locks.tryAcquire("order")).not.toBeNull();
   });
 
-  it("a duplicate of once waits for a function that outlasts its lease", async () => {
+  it("a duplicate once call waits for the first call's result, even if the function runs past the lease TTL", async () => {
     const { store, advance } = start(runner);
     const once = createOnce({ store });
     let calls = 0;
@@ -118,8 +118,8 @@ describe.each(WITH_TIMERS)("$runner fakes $fakes", (runner) => {
   });
 });
 
-describe.each(WITH_TIMERS_AND_DATE)("$runner fakes $fakes", (runner) => {
-  it("one large step ends a lease", async () => {
+describe.each(WITH_TIMERS_AND_DATE)("expiry in the memory store when $runner fakes $fakes", (runner) => {
+  it("a lease expires if the clock advances past its TTL in one step", async () => {
     const { locks } = start(runner);
     const dead = await locks.acquire("order", { ttlMs: 30_000 });
     runner.tick(31_000);
@@ -127,7 +127,7 @@ describe.each(WITH_TIMERS_AND_DATE)("$runner fakes $fakes", (runner) => {
     expect(await locks.tryAcquire("order")).not.toBeNull();
   });
 
-  it("time passes under a lease before any timer has fired", async () => {
+  it("remainingMs decreases and values expire as the clock advances, even before any timer fires", async () => {
     const { locks } = start(runner);
     const held = await locks.acquire("order", { ttlMs: 30_000 });
     await locks.update("quota", () => "1", { valueTtlMs: 500 });
@@ -137,7 +137,7 @@ describe.each(WITH_TIMERS_AND_DATE)("$runner fakes $fakes", (runner) => {
   });
 });
 
-it("running all timers of node:test does not end the lease of a short function", async () => {
+it("mock.timers.runAll() in node:test doesn't expire the lease of a short update callback", async () => {
   const { locks } = start(ofNode("setTimeout"));
   const updated = locks.update("cart", () => sleep(100).then(() => "book"));
   await nextTurn();
@@ -145,8 +145,8 @@ it("running all timers of node:test does not end the lease of a short function",
   expect(await updated).toBe("book");
 });
 
-describe.each(DATE_ONLY)("$runner fakes only the date", (runner) => {
-  it("a later date ends no lease, since its holder could not renew it", async () => {
+describe.each(DATE_ONLY)("the memory store when $runner fakes only Date", (runner) => {
+  it("advancing the date doesn't expire a held lease", async () => {
     const { locks } = start(runner);
     await locks.request("order", async (lease) => {
       runner.tick(DAY_MS);
@@ -155,7 +155,7 @@ describe.each(DATE_ONLY)("$runner fakes only the date", (runner) => {
     });
   });
 
-  it("a later date ends the time for which a result is kept", async () => {
+  it("advancing the date past keepForMs expires a stored once result", async () => {
     const once = createOnce({ store: start(runner).store });
     let calls = 0;
     const call = async () => (await once("mail", () => ++calls, { keepForMs: DAY_MS })).result;

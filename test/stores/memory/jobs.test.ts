@@ -19,10 +19,10 @@ beforeEach(() => {
 });
 afterEach(() => void vi.useRealTimers());
 
-describe("a job", () => {
+describe("a cron job on the memory store", () => {
   const report = { job: "report", schedule: "0 2 * * *" };
 
-  it("runs once for two deliveries, and again on the next day", async () => {
+  it("runs once if the same occurrence is delivered twice, and runs again the next day", async () => {
     const work = vi.fn(() => ({ rows: 3 }));
     expect(await createCron({ store }).run(report, work)).toMatchObject({ outcome: "ran" });
     expect(await createCron({ store }).run(report, work)).toMatchObject({
@@ -34,7 +34,7 @@ describe("a job", () => {
     expect(work).toHaveBeenCalledTimes(2);
   });
 
-  it("is listed as missed when its scheduler has stopped", async () => {
+  it("is reported as missed if its next occurrence is never delivered", async () => {
     const cron = createCron({ store });
     await cron.run(report, () => {});
     expect((await cron.status()).jobs).toMatchObject([{ job: "report", state: "succeeded" }]);
@@ -43,9 +43,9 @@ describe("a job", () => {
   });
 
   it.each([
-    ["its own", () => ({})],
-    ["the caller's", () => ({ locks: createLocks({ store }) })],
-  ])("is abandoned when its process dies, as %s locks show", async (_, locks) => {
+    ["default", () => ({})],
+    ["caller-supplied", () => ({ locks: createLocks({ store }) })],
+  ])("is reported as abandoned after its process dies, when read by a cron client with %s locks", async (_, locks) => {
     const doomed = killable(store);
     createCron({ store: doomed.store })
       .run(report, () => new Promise(() => {}))
@@ -62,7 +62,7 @@ describe("a job", () => {
     ["no schedule", 7, { occurrence: "first" }],
     ["a daily schedule", 91, { schedule: "0 2 * * *" }],
     ["a monthly schedule", 456, { schedule: "0 2 1 * *" }],
-  ])("with %s is listed for %i days if an older Worker does not say how long", async (_, days, options) => {
+  ])("with %s, stays listed for %i days if an older Worker omits listedMs", async (_, days, options) => {
     const older: CronStore = {
       ...store,
       cronCommands(...args) {
@@ -79,7 +79,7 @@ describe("a job", () => {
     expect((await cron.status()).jobs).toEqual([]);
   });
 
-  it("keeps 200 runs, and among them the latest that started", async () => {
+  it("keeps 200 history entries, including the last run that started, after many duplicate deliveries", async () => {
     const cron = createCron({ store });
     for (let i = 0; i < 210; i++) await cron.run(report, () => {});
     const runs = await cron.history("report", { limit: 200 });
@@ -88,7 +88,7 @@ describe("a job", () => {
 });
 
 describe("once", () => {
-  it("gives the result of one run to all who wait, without a further pause", async () => {
+  it("runs the function once and returns its result to all concurrent callers as soon as it finishes", async () => {
     const work = vi.fn(() => sleep(500).then(() => new Date(0)));
     const answered = vi.fn();
     for (let i = 0; i < 5; i++)
@@ -108,8 +108,8 @@ describe("once", () => {
   });
 });
 
-describe("the middleware", () => {
-  it("idempotency replays the first response", async () => {
+describe("Hono middleware on the memory store", () => {
+  it("idempotency replays the first response for a repeated idempotency key", async () => {
     let payments = 0;
     const app = new Hono().post("/", idempotency({ store, scope: () => "ann" }), (c) =>
       c.json(++payments, 201),
@@ -119,7 +119,7 @@ describe("the middleware", () => {
     expect([await pay(), await pay()]).toEqual([1, 1]);
   });
 
-  it("lockRoute refuses a request while its name is held", async () => {
+  it("lockRoute returns 409 while the lock is held, and 200 after it's released", async () => {
     const app = new Hono().post("/", lockRoute("invoice", { store }), (c) => c.text("paid"));
     const lease = await createLocks({ store }).acquire("invoice");
     expect((await app.request("/", { method: "POST" })).status).toBe(409);

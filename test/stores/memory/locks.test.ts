@@ -21,8 +21,8 @@ beforeEach(() => {
 });
 afterEach(() => void vi.useRealTimers());
 
-describe("time", () => {
-  it("a handover needs none", async () => {
+describe("the memory store with fake timers", () => {
+  it("passes a lock to waiters in order without the clock advancing", async () => {
     const order: string[] = [];
     const work = (name: string) => client().request("order", async () => void order.push(name));
     await Promise.all([work("first"), work("second"), work("third")]);
@@ -40,14 +40,14 @@ describe("time", () => {
     expect(dead.signal.reason).toMatchObject({ reason: "expired" });
   });
 
-  it("a renewed lease lasts for an hour", async () => {
+  it("a lease with renew: true is still held after an hour", async () => {
     const lease = await client().acquire("order", { renew: true });
     await vi.advanceTimersByTimeAsync(3_600_000);
     expect(await client().tryAcquire("order")).toBeNull();
     expect(await lease.release()).toBe("released");
   });
 
-  it("comes from the clock of its options", async () => {
+  it("expires leases by the clock option instead of the global clock", async () => {
     const clock = manualClock();
     const locks = createLocks({ store: memoryStore({ clock }), clock });
     await locks.acquire("order", { ttlMs: 1000 });
@@ -57,7 +57,7 @@ describe("time", () => {
     expect(await locks.tryAcquire("order")).not.toBeNull();
   });
 
-  it("P2 tokens increase when it goes back, as it does after a test with fake timers", async () => {
+  it("P2 fencing tokens increase even if the clock moves backward when real timers are restored", async () => {
     const locks = client();
     const token = () => locks.request("order", ({ fence }) => fence);
     await vi.advanceTimersByTimeAsync(3_600_000);
@@ -68,7 +68,7 @@ describe("time", () => {
     expect(await token()).toBeGreaterThan(earlier);
   });
 
-  it("P2 tokens increase when it goes back after a forgotten name was used without a grant", async () => {
+  it("P2 fencing tokens increase even if an expired semaphore is resized and the clock then moves backward", async () => {
     const pool = client().semaphore("pool", { permits: 2 });
     const token = () => pool.request(({ fence }) => fence);
     await vi.advanceTimersByTimeAsync(3_600_000);
@@ -79,7 +79,7 @@ describe("time", () => {
     expect(await token()).toBeGreaterThan(earlier);
   });
 
-  it("P9 no timer and no name is left a minute after the last lease", async () => {
+  it("P9 no timers or lock records remain a minute after the last release", async () => {
     const locks = client();
     await Promise.all([locks.request("order", () => {}), locks.request("order", () => {})]);
     await vi.advanceTimersByTimeAsync(61_000);
@@ -88,7 +88,7 @@ describe("time", () => {
   });
 });
 
-it("P7 twenty dead waiters delay a live one by about one claim window", async () => {
+it("P7 twenty dead waiters delay a live waiter by about one claimMs period in total", async () => {
   const holder = await client().acquire("order");
   const doomed = killable(store);
   for (let i = 0; i < 20; i++)
@@ -105,14 +105,14 @@ it("P7 twenty dead waiters delay a live one by about one claim window", async ()
   expect(granted).toHaveBeenCalled();
 });
 
-describe("names", () => {
-  it("stores and namespaces do not share them", async () => {
+describe("lock names", () => {
+  it("the same name is a separate lock in each store and namespace", async () => {
     await client().acquire("order");
     expect(await createLocks({ store, namespace: "other" }).tryAcquire("order")).not.toBeNull();
     expect(await createLocks({ store: memoryStore() }).tryAcquire("order")).not.toBeNull();
   });
 
-  it("survey lists the locks with a prefix, and no latch", async () => {
+  it("survey lists the locks that match a literal prefix and omits latches", async () => {
     const locks = client();
     await Promise.all([locks.acquire("order:*"), locks.acquire("order:1"), locks.acquire("cart:1")]);
     await locks.latch("order:*:latch", { count: 2 }).countDown();
@@ -123,32 +123,32 @@ describe("names", () => {
   });
 });
 
-describe("what is built on locks works with it", () => {
-  it("holdfast/mutex", async () => {
+describe("features built on locks, using the memory store", () => {
+  it("holdfast/mutex acquires the same lock as createLocks", async () => {
     await createMutexes({ store }).acquire("order");
     expect(await client().tryAcquire("order")).toBeNull();
   });
 
-  it("update, on the keys of the guard", async () => {
+  it("concurrent update calls all apply, and a guard reads the resulting value", async () => {
     const increment = (value: string | null) => String(Number(value) + 1);
     await Promise.all([1, 2, 3].map(() => client().update("visits", increment)));
     expect(await createGuard({ store }).get("visits", { fence: 1 })).toMatchObject({ value: "3" });
   });
 
-  it("update, which writes nothing after its lease was broken", async () => {
+  it("update rejects with lost and writes nothing if its lock is force-released", async () => {
     const late = client().update("visits", async () => String(await client().forceRelease("visits")));
     await expect(late).rejects.toMatchObject({ code: "lost" });
     expect(await client().update("visits", () => undefined)).toBeNull();
   });
 
-  it("a latch", async () => {
+  it("a latch's wait resolves when the count reaches zero", async () => {
     const opened = client().latch("import", { count: 2 }).wait();
     expect(await client().latch("import", { count: 2 }).countDown()).toBe(1);
     expect(await client().latch("import", { count: 2 }).countDown()).toBe(0);
     await opened;
   });
 
-  it("an election", async () => {
+  it("the next candidate in an election becomes leader when the leader resigns", async () => {
     const first = await client().election("indexer").campaign({ metadata: "first" });
     const second = client().election("indexer").campaign({ metadata: "second" });
     await first.resign();
@@ -156,7 +156,7 @@ describe("what is built on locks works with it", () => {
     expect(await client().election("indexer").leader()).toMatchObject({ metadata: "second" });
   });
 
-  it("Web Locks", async () => {
+  it("a Web Locks request with ifAvailable gets null while another manager holds the lock", async () => {
     const [one, other] = [createLockManager(client()), createLockManager(client())];
     const inside = await one.request("order", () =>
       other.request("order", { ifAvailable: true }, (lock) => lock),
@@ -164,12 +164,12 @@ describe("what is built on locks works with it", () => {
     expect(inside).toBeNull();
   });
 
-  it("the class of @upstash/lock", async () => {
+  it("the @upstash/lock-compatible Lock class fails to acquire a held lock", async () => {
     const lock = () => new Lock({ id: "order", redis: store, retry: { attempts: 1, delay: 0 } });
     expect([await lock().acquire(), await lock().acquire()]).toEqual([true, false]);
   });
 
-  it("the classes of redlock, also over several stores", async () => {
+  it("the redlock-compatible classes exclude each other across three stores", async () => {
     const stores = [store, memoryStore(), memoryStore()];
     await new Redlock(stores).acquire(["order"], 5000);
     await expect(new Redlock4(stores, { retryCount: 0 }).lock("order", 5000)).rejects.toThrow();
@@ -178,7 +178,7 @@ describe("what is built on locks works with it", () => {
   it.each([
     ["redlock", () => new Redlock([store]).acquire(["order"], 5000)],
     ["redlock 4", () => new Redlock4([store]).lock("order", 5000)],
-  ])("a lock of %s, whose value is the owner token that the store was sent", async (_, acquire) => {
+  ])("a %s lock's value is the owner token sent to the store", async (_, acquire) => {
     const run = vi.fn(store.run);
     store = { ...store, run };
     const { value } = await acquire();
@@ -186,7 +186,7 @@ describe("what is built on locks works with it", () => {
     expect(JSON.stringify(run.mock.calls)).toContain(`"owner":"${value}"`);
   });
 
-  it("the listeners of redlock, which are removed and counted as by Node's EventEmitter", () => {
+  it("Redlock adds, removes, and counts listeners like Node's EventEmitter", () => {
     const observe = (emitter: Redlock | EventEmitter) => {
       const [twice, other] = [vi.fn(), vi.fn()];
       const steps = [
@@ -211,14 +211,14 @@ describe("what is built on locks works with it", () => {
   });
 });
 
-describe("a wrapper", () => {
-  it("sees each request in run", async () => {
+describe("a wrapper around the memory store", () => {
+  it("receives each request through its run method", async () => {
     const run = vi.fn(store.run);
     await createLocks({ store: { ...store, run } }).request("order", () => {});
     expect(run.mock.calls.map(([{ name }]) => name)).toEqual(["acquire", "release"]);
   });
 
-  it("that passes on nothing but run is told what is missing", async () => {
+  it("causes an invalid-argument error that suggests { ...store, run } if it forwards only run", async () => {
     await expect(createLocks({ store: { run: store.run } }).acquire("order")).rejects.toMatchObject({
       code: "invalid-argument",
       message: expect.stringContaining("{ ...store, run }"),
@@ -226,8 +226,8 @@ describe("a wrapper", () => {
   });
 });
 
-describe("refusals", () => {
-  it("a quorum over memory stores is refused", async () => {
+describe("memory store errors", () => {
+  it("a quorum of memory stores fails with invalid-argument", async () => {
     const start = async () =>
       createLocks({ store: quorumStore([store, memoryStore(), memoryStore()]) }).tryAcquire("order");
     await expect(start()).rejects.toMatchObject({
@@ -236,13 +236,13 @@ describe("refusals", () => {
     });
   });
 
-  it.each([{ now: 0 }, { clock: Date.now }, null])("P12 the options %j are refused", (options) => {
+  it.each([{ now: 0 }, { clock: Date.now }, null])("P12 memoryStore throws invalid-argument for the options %j", (options) => {
     expect(() => memoryStore(options as never)).toThrow(
       expect.objectContaining({ code: "invalid-argument" }),
     );
   });
 
-  it("an aborted call rejects with its reason, and takes nothing", async () => {
+  it("acquire rejects with the abort reason and takes no lock if its signal is already aborted", async () => {
     await expect(client().acquire("order", { signal: AbortSignal.abort("enough") })).rejects.toBe("enough");
     expect(await client().inspect("order")).toMatchObject({ held: false });
   });

@@ -10,7 +10,7 @@ import { testClients } from "./clients.ts";
 /** Long enough that a script's reply arrives well before the reply to its WAIT. */
 const acks: AcksOptions = { replicas: 1, timeoutMs: 150, onTooFew: "warn" };
 
-describe("a client that may send WAIT on another connection refuses acks and says why", () => {
+describe("the acks option with a client that might send WAIT on a different connection", () => {
   const [host, port] = ["127.0.0.1", 1];
   test.each<[string, () => Store]>([
     [
@@ -22,7 +22,7 @@ describe("a client that may send WAIT on another connection refuses acks and say
       () => nodeRedisStore(createSentinel({ name: "main", sentinelRootNodes: [{ host, port }] }), { acks }),
     ],
     ["Cluster", () => ioredisStore(new Redis.Cluster([{ host, port }], { lazyConnect: true }), { acks })],
-  ])("%s", (kind, make) => {
+  ])("throws an invalid-argument error that names the client type: %s", (kind, make) => {
     expect(make).toThrow(
       expect.objectContaining({ code: "invalid-argument", message: expect.stringContaining(kind) }),
     );
@@ -35,7 +35,7 @@ const socket = { reconnectStrategy: () => 10 };
 const stores: Record<string, (port: number) => Promise<Store>> = {
   "node-redis": async (port) =>
     nodeRedisStore(await clients.nodeRedis({ port }, { socket, keyPrefix } as object), { acks }),
-  async "a pool of node-redis"(port) {
+  async "a node-redis pool"(port) {
     const options = { socket: { host: "127.0.0.1", port, ...socket }, keyPrefix };
     const client = clients.keep(createClientPool(options as object, { minimum: 2 }));
     await client.connect();
@@ -55,10 +55,10 @@ if (realRedis())
   });
 afterAll(() => server?.stop());
 
-describe.each(Object.entries(stores))("over %s", (_, store) => {
+describe.each(Object.entries(stores))("the acks option with %s", (_, store) => {
   if (!realRedis()) return;
 
-  test("if the connection breaks after the script's reply, script and WAIT are repeated together", async () => {
+  test("retries the script and WAIT together if the connection drops after the script's reply", async () => {
     const { port, asked, cutNext } = await cuttingProxy(server.port);
     const locks = createLocks({ store: await store(port) });
     cutNext();

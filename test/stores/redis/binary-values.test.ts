@@ -40,16 +40,16 @@ async function keyWith(hex: string): Promise<string> {
 
 const hexOf = async (key: string) => (await redis.getBuffer(key))?.toString("hex");
 
-describe.each(Object.entries(STORES))("over %s", (_, make) => {
+describe.each(Object.entries(STORES))("binary and edge-case values with %s", (_, make) => {
   if (!realRedis()) return;
 
   it.each([
     ["a bitmap", "8040"],
-    ["a cut character, which is as long as its replacement", "f09f98"],
-    ["a surrogate", "eda080"],
-    ["a wrong byte beside a real U+FFFD", "efbfbdff"],
-    ["a wrong byte after a byte-order mark", "efbbbfff"],
-  ])("%s is refused before the function runs, and the lock is released", async (_, hex) => {
+    ["a truncated character with the same byte length as U+FFFD", "f09f98"],
+    ["an encoded surrogate", "eda080"],
+    ["an invalid byte next to a real U+FFFD", "efbfbdff"],
+    ["an invalid byte after a byte-order mark", "efbbbfff"],
+  ])("rejects %s as non-UTF-8 without running the callback, and releases the lock", async (_, hex) => {
     const [store, key, list, fn] = [await make(server), await keyWith(hex), crypto.randomUUID(), vi.fn()];
     await redis.rpush(list, "text", Buffer.from(hex, "hex"));
     const locks = createLocks({ store });
@@ -73,7 +73,7 @@ describe.each(Object.entries(STORES))("over %s", (_, make) => {
     expect([await hexOf(key), (await locks.inspect(key)).holders]).toEqual([hex, []]);
   });
 
-  it.each(["", "é😀", "\uFFFD and \uFFFD\uFFFD"])("the text %j is read as it is", async (text) => {
+  it.each(["", "é😀", "\uFFFD and \uFFFD\uFFFD"])("update, transaction, and guard.get read the text %j unchanged", async (text) => {
     const [store, key] = [await make(server), await keyWith(Buffer.from(text).toString("hex"))];
     const locks = createLocks({ store });
     expect(await locks.update(key, (value) => value)).toBe(text);
@@ -86,7 +86,7 @@ describe.each(Object.entries(STORES))("over %s", (_, make) => {
     });
   });
 
-  it("an update that returns its input keeps a byte-order mark", async () => {
+  it("update doesn't strip a stored byte-order mark if the callback returns its input", async () => {
     const key = await keyWith("efbbbf61");
     await createLocks({ store: await make(server) })
       .update(key, (value) => value)
@@ -94,7 +94,7 @@ describe.each(Object.entries(STORES))("over %s", (_, make) => {
     expect(await hexOf(key)).toBe("efbbbf61");
   });
 
-  it("the greatest and the smallest integer keep their sign", async () => {
+  it("transaction replies keep the sign of the largest and smallest 64-bit integers", async () => {
     const [key, other] = [crypto.randomUUID(), crypto.randomUUID()];
     const { writeReplies } = await createLocks({ store: await make(server) }).transaction(key, [], () => [
       ["INCRBY", key, "9223372036854775807"],

@@ -16,7 +16,7 @@ const foreign = [undefined, null, "redis://127.0.0.1", {}];
 test.each([
   [ioredisStore, "ioredisStore(new Redis(url))", [{ status: "ready" }, createClient(), offline().pipeline()]],
   [nodeRedisStore, "createClient({ url }).connect()", [{ isOpen: true }, offline(), createClient().multi()]],
-])("%o refuses anything but a client, and the error says what to pass", (store, right, others) => {
+])("%o throws if its argument isn't a supported client, and the error says what to pass", (store, right, others) => {
   for (const client of [...foreign, ...others])
     expect(() => store(client as never)).toThrow(
       expect.objectContaining({ code: "invalid-argument", message: expect.stringContaining(right) }),
@@ -24,7 +24,7 @@ test.each([
 });
 
 test.each([{ timeoutMs: 0 }, { timeout: 1 }, null])(
-  "P12 invalid options %j are refused at once",
+  "P12 ioredisStore and nodeRedisStore throw immediately for the invalid options %j",
   (options) => {
     const refused = expect.objectContaining({ code: "invalid-argument" });
     expect(() => ioredisStore(offline(), options as never)).toThrow(refused);
@@ -32,7 +32,7 @@ test.each([{ timeoutMs: 0 }, { timeout: 1 }, null])(
   },
 );
 
-test("the types accept clients of every kind and version", () => {
+test("ioredisStore and nodeRedisStore accept the supported client types and versions", () => {
   const rootNodes = [{ url: "redis://127.0.0.1:1" }];
   ioredisStore(offline());
   ioredisStore(new Redis5({ lazyConnect: true }));
@@ -46,7 +46,7 @@ test("the types accept clients of every kind and version", () => {
   nodeRedisStore(createCluster5({ rootNodes }));
 });
 
-describe("a client", () => {
+describe("a store's Redis client", () => {
   if (!realRedis()) return;
   const clients = testClients();
   let server: RedisServer;
@@ -68,7 +68,7 @@ describe("a client", () => {
   const run = (store: ReturnType<typeof ioredisStore>) => store.run({ ...script, plain: true }, ["a"], []);
 
   test.each(Object.entries(singleStores(clients)))(
-    "%s: a new one sends two requests for its first lock and release",
+    "%s: a new client runs only two scripts for its first acquire and release if the server has them cached",
     async (_, open) => {
       const scriptsRun = async () => {
         const stats = await clients.ioredis(server).info("commandstats");
@@ -95,7 +95,7 @@ describe("a client", () => {
     expect(await run(ioredisStore(client))).toBe(1);
   });
 
-  test("ioredis after quit() is reported as closed", async () => {
+  test("a request rejects and says to create a new client after ioredis quit()", async () => {
     const client = clients.ioredis(server);
     const store = ioredisStore(client);
     expect(await run(store)).toBe(1);
@@ -107,7 +107,7 @@ describe("a client", () => {
   test.each([
     ["6", (port: number) => new Redis({ port, retryStrategy: () => 60_000 })],
     ["5", (port: number) => new Redis5({ port, retryStrategy: () => 60_000 })],
-  ])("ioredis %s that was disconnected while reconnecting is reported as closed", async (_, connect) => {
+  ])("a request rejects and says to create a new client if ioredis %s was disconnected while reconnecting", async (_, connect) => {
     const closing = createServer((socket) => socket.destroy()).listen(0, "127.0.0.1");
     await once(closing, "listening");
     const client = connect((closing.address() as AddressInfo).port);
@@ -119,7 +119,7 @@ describe("a client", () => {
     await expect(run(store)).rejects.toMatchObject(refused("Create a new one"));
   });
 
-  test("ioredis in subscriber or monitor mode is refused", async () => {
+  test("a request rejects with invalid-argument if ioredis is in subscriber or monitor mode", async () => {
     const subscriber = clients.ioredis(server, { protocol: 2 });
     await subscriber.subscribe("channel");
     await expect(run(ioredisStore(subscriber))).rejects.toMatchObject(refused("client.duplicate()"));
@@ -128,7 +128,7 @@ describe("a client", () => {
     monitor.disconnect();
   });
 
-  test("node-redis that is not connected is refused", async () => {
+  test("a request rejects with invalid-argument if node-redis isn't connected", async () => {
     const client = createClient({ url: server.url });
     const store = nodeRedisStore(client);
     await expect(run(store)).rejects.toMatchObject(refused("await client.connect()"));
@@ -138,7 +138,7 @@ describe("a client", () => {
     await expect(run(store)).rejects.toMatchObject(refused("await client.connect()"));
   });
 
-  test("subscribed node-redis is refused over RESP 2 and works over RESP 3", async () => {
+  test("a request on a subscribed node-redis client rejects with RESP 2 and succeeds with RESP 3", async () => {
     for (const RESP of [2, 3] as const) {
       const client = await clients.nodeRedis(server, { RESP } as object);
       await client.subscribe("channel", () => {});

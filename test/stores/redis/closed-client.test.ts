@@ -20,7 +20,7 @@ const writers: Record<string, (locks: Locks, key: string, meanwhile: () => unkno
     }),
 };
 
-describe.each(Object.entries(writers))("%s over a client that is closed", (title, write) => {
+describe.each(Object.entries(writers))("%s when the Redis client closes", (title, write) => {
   if (!realRedis()) return;
   const clients = testClients();
   let server: RedisServer;
@@ -30,7 +30,7 @@ describe.each(Object.entries(writers))("%s over a client that is closed", (title
   afterAll(() => server?.stop());
   const read = (key: string) => clients.ioredis(server).get(key);
 
-  test("before the write says so, and has written nothing", async () => {
+  test("rejects with invalid-argument and writes nothing if the client closes before the write", async () => {
     const redis = clients.ioredis(server);
     const locks = createLocks({ store: ioredisStore(redis) });
     const close = () => new Promise((resolve) => redis.once("end", resolve).disconnect());
@@ -40,7 +40,7 @@ describe.each(Object.entries(writers))("%s over a client that is closed", (title
     expect(await read(title)).toBeNull();
   });
 
-  test("between the write and its reply has an unknown outcome", async () => {
+  test("rejects with unknown-outcome if the client closes between the write and its reply", async () => {
     const redis = clients.ioredis(server, { retryStrategy: () => null });
     const locks = createLocks({ store: ioredisStore(redis) });
     await write(locks, "loads the scripts", () => {});

@@ -62,7 +62,7 @@ describe.each(Object.entries(clusterStores(clients)))("%s on a cluster", (kind, 
   if (!realRedis()) return;
   const another = async (): Promise<Locks> => createLocks({ store: await make(cluster) });
 
-  test("a waiter is notified, whichever masters it and the name use", async () => {
+  test("a waiter is notified regardless of which masters serve its subscription and the lock", async () => {
     const holding = await another();
     const names = spread(`told-${kind}`, 4);
     const leases = await Promise.all(names.map((name) => holding.acquire(name)));
@@ -90,7 +90,7 @@ describe.each(Object.entries(clusterStores(clients)))("%s on a cluster", (kind, 
     expect(performance.now() - released).toBeLessThan(1000);
   });
 
-  test("a survey covers all masters, and has each name once, also while the client connects", async () => {
+  test("survey finds the locks on all masters, even if the client is still connecting", async () => {
     const locks = await another();
     const prefix = `listed-${kind}`;
     const names = spread(prefix, 10);
@@ -108,7 +108,7 @@ describe.each(Object.entries(clusterStores(clients)))("%s on a cluster", (kind, 
     expect([...new Set(found)].sort()).toEqual(names.toSorted());
   });
 
-  test("a lease survives the move of its slot to another master", async () => {
+  test("a lease survives the migration of its hash slot to another master", async () => {
     const locks = await another();
     const name = `moving-${kind}`;
     const key = `holdfast:{${name}}`;
@@ -143,7 +143,7 @@ describe.each(Object.entries(clusterStores(clients)))("%s on a cluster", (kind, 
     target.disconnect();
   });
 
-  test("P5 a frozen master loses its own leases and no others", async () => {
+  test("P5 only the leases on a frozen master are lost, and the others keep renewing", async () => {
     const locks = await another();
     const names = spread(`frozen-${kind}`);
     const leases = await Promise.all(names.map((name) => locks.acquire(name, { ttlMs: 1200, renew: true })));
@@ -171,7 +171,7 @@ describe.each(Object.entries(clusterStores(clients)))("%s on a cluster", (kind, 
 describe("a keyPrefix on a cluster", () => {
   if (!realRedis()) return;
 
-  test("applies to all keys of a name, which stay in one slot", async () => {
+  test("acquireAll, list, and release work whether or not the prefix contains a hash tag", async () => {
     for (const keyPrefix of ["app:", "{app}:", "{app"]) {
       const locks = createLocks({ store: ioredisStore(clients.ioredisCluster(cluster, { keyPrefix })) });
       const lease = await locks.acquireAll(["a", "b", "c"]);
@@ -180,7 +180,7 @@ describe("a keyPrefix on a cluster", () => {
     }
   });
 
-  test('is refused if it contains "{}", and so are guarded keys without a hash tag', async () => {
+  test('the store rejects a prefix containing "{}", and guard.set rejects a key without a hash tag', async () => {
     expect(() => ioredisStore(clients.ioredisCluster(cluster, { keyPrefix: "{}" }))).toThrow(
       expect.objectContaining({
         code: "invalid-argument",
@@ -217,7 +217,7 @@ describe("a cluster with failed masters", () => {
     speaker.disconnect();
   });
 
-  test("P4 acquires fail in time while the cluster is down, and work again afterwards", async () => {
+  test("P4 acquire rejects with unavailable in bounded time while the cluster is down, and works after recovery", async () => {
     await using fragile = await startRedisCluster({ args: ["--cluster-node-timeout", "500"] });
     const [first, second] = fragile.masters as [RedisServer, RedisServer];
     const locks = await Promise.all(kinds.map(async (make) => createLocks({ store: await make(fragile) })));

@@ -49,7 +49,7 @@ describe.each(Object.entries(STORES))("lockedIfPossible over %s", (_, create) =>
   });
 });
 
-test("a connection error becomes the cause, unless it carries a command", async () => {
+test("an error's cause is the connection error, not a later client error that contains command arguments", async () => {
   const cause = Object.assign(new Error("failed"), { code: "ENOTFOUND" });
   const client = ioredis(failingWith(cause), { retryStrategy: () => 60_000 });
   const locks = createLocks({ store: ioredisStore(client, { timeoutMs: 50, retry: { retries: 0 } }) });

@@ -13,7 +13,7 @@ const makers: Record<string, (clients: TestClients, server: RedisServer) => Prom
   "node-redis": async (clients, server) => nodeRedisStore(await clients.nodeRedis(server)),
 };
 
-describe.each(Object.entries(makers))("over %s", (_, make) => {
+describe.each(Object.entries(makers))("server and connection failures with %s", (_, make) => {
   if (!realRedis()) return;
   const clients = testClients();
   let server: RedisServer;
@@ -33,7 +33,7 @@ describe.each(Object.entries(makers))("over %s", (_, make) => {
     admin.disconnect();
   };
 
-  test("P4 an acquire on a frozen server fails in time, and is undone once the server resumes", async () => {
+  test("P4 an acquire on a frozen server rejects promptly and leaves no lease once the server resumes", async () => {
     await server.kill("SIGSTOP");
     const started = performance.now();
     await expect(locks.tryAcquire("frozen", { ttlMs: 600 })).rejects.toMatchObject({
@@ -54,7 +54,7 @@ describe.each(Object.entries(makers))("over %s", (_, make) => {
     expect(await watch.tryAcquire("frozen")).not.toBeNull();
   });
 
-  test("P4 commands that the client queued while the server was down do no harm later", async () => {
+  test("P4 failed acquires that the client queued during an outage leave no lease after the server restarts", async () => {
     await server.kill();
     const started = performance.now();
     const acquiring = ["a", "b", "c"].map((name) => locks.acquire(name, { ttlMs: 60_000, waitMs: 700 }));
@@ -76,7 +76,7 @@ describe.each(Object.entries(makers))("over %s", (_, make) => {
     }, 8000);
   });
 
-  test("after broken connections, the holder keeps its lease and the waiter its position", async () => {
+  test("the holder keeps its lease and the waiter stays queued after their connections drop", async () => {
     const lease = await locks.acquire("cut", { ttlMs: 3000, renew: true });
     const theirs = await another();
     const waiting = theirs.acquire("cut", { waitMs: 20_000 });
@@ -135,7 +135,7 @@ describe.each(Object.entries(makers))("the subscriber connection of %s", (_, mak
     await untilSubscribers(0);
   });
 
-  test("delivers each message once, to the subscriptions of its channel", async () => {
+  test("delivers each message once to each subscription on its channel", async () => {
     const [first, second, other] = [[], [], []] as string[][];
     const stops = [new AbortController(), new AbortController(), new AbortController()] as const;
     await subscribe("a", first as string[], stops[0]);
@@ -171,7 +171,7 @@ describe.each(Object.entries(makers))("the subscriber connection of %s", (_, mak
     await untilSubscribers(0);
   });
 
-  test("ends all subscriptions when it breaks, and is opened again by the next one", async () => {
+  test("ends all subscriptions if it drops, and reconnects on the next subscribe", async () => {
     const stop = new AbortController();
     const heard: string[] = [];
     const [{ closed }, another] = await Promise.all([
@@ -189,7 +189,7 @@ describe.each(Object.entries(makers))("the subscriber connection of %s", (_, mak
     await untilSubscribers(0);
   });
 
-  test("drops a subscription that is aborted while the connection opens", async () => {
+  test("rejects and discards a subscription that's aborted while connecting", async () => {
     const stop = new AbortController();
     const opening = subscribe("early", [], stop);
     stop.abort();

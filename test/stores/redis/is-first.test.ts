@@ -27,15 +27,15 @@ describe.runIf(realRedis())("isFirst", () => {
   });
   afterAll(() => Promise.all([server?.stop(), cluster?.stop()]));
 
-  test.each(Object.entries(singleStores(clients)))("works over %s", async (_, make) => {
+  test.each(Object.entries(singleStores(clients)))("returns true for exactly one of two concurrent callers with %s", async (_, make) => {
     await expectOneFirstForEachKey([await make(server), await make(server)]);
   });
 
-  test.each(Object.entries(clusterStores(clients)))("works over %s on a cluster", async (_, make) => {
+  test.each(Object.entries(clusterStores(clients)))("returns true for exactly one of two concurrent callers with %s on a cluster", async (_, make) => {
     await expectOneFirstForEachKey([await make(cluster), await make(cluster)]);
   });
 
-  test("works over a store of one's own, which only runs scripts", async () => {
+  test("returns true for exactly one of two concurrent callers with a custom store that only implements run", async () => {
     const client = clients.ioredis(server);
     const store: Store = {
       run: ({ source }, keys, args) => client.eval(source, keys.length, ...keys, ...args) as Promise<Reply>,

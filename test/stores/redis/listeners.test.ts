@@ -30,7 +30,7 @@ test.each([
   ["sentinel", createSentinel({ name: "main", sentinelRootNodes })],
   ["5 client", createClient5()],
   ["5 cluster", createCluster5({ rootNodes })],
-])("stores share their listeners if they use views of one node-redis %s", (_, client) => {
+])("additional stores add no listeners if they use withCommandOptions views of one node-redis %s", (_, client) => {
   const viewable = client as ReturnType<typeof createClient>;
   expectNoLeak(viewable, () => nodeRedisStore(viewable.withCommandOptions({ timeout: 1000 })));
 });
@@ -38,11 +38,11 @@ test.each([
 test.each([
   ["client", new Redis({ lazyConnect: true })],
   ["cluster", new Cluster([], { lazyConnect: true })],
-])("stores share their listeners if they use proxies of one ioredis %s", (_, client) => {
+])("additional stores add no listeners if they use proxies of one ioredis %s", (_, client) => {
   expectNoLeak(client, () => ioredisStore(new Proxy(client, {})));
 });
 
-test("stores share one error listener while their client connects, and all fail if it can't log in", async () => {
+test("stores share one error listener while their client connects, and all reject if authentication fails", async () => {
   const Connector = class {
     check = () => true;
     connect = () => new Promise<never>(() => {});

@@ -103,9 +103,9 @@ stores["ioredis with TLS and few rights"] = () =>
 stores["node-redis with TLS and few rights"] = async () =>
   nodeRedisStore(await clients.nodeRedis({ port: tlsPort }, { socket: { tls: true, ca: CERT }, ...login }));
 
-describe.each(Object.entries(stores))("over %s", (_, make) => {
+describe.each(Object.entries(stores))("a store using %s", (_, make) => {
   if (!realRedis()) return;
-  test("replies keep their types, and a waiter is notified", async () => {
+  test("preserves the types of fencing tokens and metadata, and passes a released lock to a waiter", async () => {
     const store = await make(server);
     const locks = createLocks({ store });
     const name = `name-${++names}`;

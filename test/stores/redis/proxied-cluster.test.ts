@@ -44,7 +44,7 @@ describe("a clustered database behind a single address", () => {
   });
   afterAll(() => server?.stop());
 
-  describe.each(KINDS)("over %s", (kind) => {
+  describe.each(KINDS)("with %s", (kind) => {
     const client = (): Promise<Client> => connect(kind, server);
     const names = (what: string) => [1, 2, 3].map((i) => `${kind}-${what}-${i}`);
     const held = async (locks: Locks, all: readonly string[]) =>
@@ -63,7 +63,7 @@ describe("a clustered database behind a single address", () => {
       for (const lease of leases) expect(await lease.release()).toBe("released");
     });
 
-    test("acquires, extends and releases several names as one lease, even in the first request", async () => {
+    test("acquires, extends, and releases several locks as one lease, even as the client's first call", async () => {
       const { locks } = await client();
       const all = names("together");
       const lease = await locks.acquireAll(all, { waitMs: 5000 });
@@ -73,7 +73,7 @@ describe("a clustered database behind a single address", () => {
       expect(await held(locks, all)).toEqual([false, false, false]);
     });
 
-    test("updates a key, and says what a key in another slot than its lock needs", async () => {
+    test("update works, but rejects and suggests the lock option if the key and its lock are in different slots", async () => {
       const { locks } = await client();
       expect(await locks.update(`${kind}-cart`, () => "full")).toBe("full");
       await expect(locks.update(`{${kind}}:cart`, () => "full")).rejects.toMatchObject({
@@ -82,7 +82,7 @@ describe("a clustered database behind a single address", () => {
       });
     });
 
-    test("runs a transaction in one slot, and says that others have written nothing", async () => {
+    test("a transaction works within one hash slot, but rejects and writes nothing if it spans slots", async () => {
       const { locks } = await client();
       const [shop, key] = [`${kind}-shop`, `{${kind}-shop}:stock`];
       await locks.transaction(shop, [], () => [["HSET", key, "lamp", '{"left":1}']]);
@@ -97,7 +97,7 @@ describe("a clustered database behind a single address", () => {
       expect(readReplies).toEqual([[null, '{"left":1}']]);
     });
 
-    test("lists names and jobs", async () => {
+    test("lists locks and jobs", async () => {
       const { store } = await client();
       const namespace = `one-${crypto.randomUUID()}`;
       const all = names("listed");
@@ -150,8 +150,8 @@ describe("a read-only server", () => {
     setTimeout(() => void admin.call("REPLICAOF", "NO", "ONE"), ms);
   };
 
-  describe.each(KINDS)("over %s", (kind) => {
-    test("a waiting acquire survives the failover, and so does a lease", async () => {
+  describe.each(KINDS)("with %s", (kind) => {
+    test("acquire, extend, and release succeed if the server is only briefly read-only, as in a failover", async () => {
       const { locks } = await connect(kind, redis.primary);
       const lease = await locks.acquire(newName(), { ttlMs: 20_000 });
       await readOnlyFor(1500);
@@ -166,7 +166,7 @@ describe("a read-only server", () => {
       expect(await lease.release()).toBe("released");
     });
 
-    test("a call that does not wait fails soon, and the error says that the server is read-only", async () => {
+    test("tryAcquire fails promptly on a read-only replica, and both it and acquire report READONLY", async () => {
       const { locks } = await connect(kind, redis.replicas[0] ?? redis.primary);
       const started = performance.now();
       await expect(locks.tryAcquire(newName())).rejects.toMatchObject(READ_ONLY);
@@ -179,7 +179,7 @@ describe("a read-only server", () => {
 // Uses a real Sentinel with a master and a replica. Clients and their subscribers discover the master through it and
 // follow failovers.
 
-describe("behind a Sentinel", () => {
+describe("Redis behind Sentinel", () => {
   /** Starts a Sentinel that stops when this process ends, and returns its port. */
   async function startSentinel(masterPort: number, stack: AsyncDisposableStack): Promise<number> {
     const folder = await mkdtemp(join(tmpdir(), "holdfast-sentinel-"));
@@ -255,7 +255,7 @@ describe("behind a Sentinel", () => {
     expect(await next.release()).toBe("released");
   });
 
-  test("after a failover, all clients use the new master, and fences are greater", async () => {
+  test("all clients can acquire locks after a failover, and fencing tokens keep increasing", async () => {
     const name = "failover";
     const before = await client("ioredis").acquire(name, { ttlMs: 2000 });
     const admin = new Redis(replica.port);

@@ -51,7 +51,7 @@ async function refusal(store: Store): Promise<unknown> {
 
 const says = (code: string, cure: string) => ({ code, message: expect.stringContaining(cure) });
 
-describe.each(Object.entries(stores))("over %s", (_, connect) => {
+describe.each(Object.entries(stores))("server errors with %s", (_, connect) => {
   if (!realRedis()) return;
   let server: RedisServer;
   const admin = async (...command: [string, ...string[]]) => {
@@ -68,14 +68,14 @@ describe.each(Object.entries(stores))("over %s", (_, connect) => {
   afterAll(() => server?.stop());
 
   test.each(["no-scripts", "reader", "elsewhere"])(
-    "an ACL user without the needed rights (%s) gets an error that says so",
+    "acquire rejects with unauthorized if the ACL user lacks required permissions (%s)",
     async (username) => {
       const store = connect({ port: server.port, username, password: SECRETS.password });
       expect(await refusal(store)).toMatchObject(says("unauthorized", "grant full access"));
     },
   );
 
-  test("a wrong or missing password fails at once, although the client keeps reconnecting", async () => {
+  test("acquire rejects promptly with unauthorized for a wrong or missing password, despite client reconnects", async () => {
     const started = performance.now();
     for (const login of [{ username: "reader", password: `${SECRETS.password}?` }, {}])
       expect(await refusal(connect({ port: server.port, ...login }))).toMatchObject(
@@ -84,13 +84,13 @@ describe.each(Object.entries(stores))("over %s", (_, connect) => {
     expect(performance.now() - started).toBeLessThan(5000);
   });
 
-  test("a server without EVAL is refused", async () => {
+  test("acquire rejects with refused if the server has EVAL disabled", async () => {
     const args = ["--rename-command", "EVAL", "", "--rename-command", "EVALSHA", ""];
     await using without = await startRedisServer({ args });
     expect(await refusal(connect({ port: without.port }))).toMatchObject(says("refused", "allows EVAL"));
   });
 
-  test("a full server is refused, and works once it has memory again", async () => {
+  test("acquire rejects with refused while the server is out of memory, and works after memory is available", async () => {
     const store = connect({ port: server.port, ...ADMIN });
     // A retried test would otherwise find its attempt already canceled.
     await admin("FLUSHALL");
@@ -101,7 +101,7 @@ describe.each(Object.entries(stores))("over %s", (_, connect) => {
   });
 });
 
-describe.each(Object.entries(stores))("over %s, errors of other servers", (_, connect) => {
+describe.each(Object.entries(stores))("errors from unsupported or failing servers with %s", (_, connect) => {
   const servers: Server[] = [];
   afterAll(() => {
     for (const server of servers) server.close();
@@ -145,17 +145,17 @@ describe.each(Object.entries(stores))("over %s, errors of other servers", (_, co
       "Redis 6.2 or newer",
     ],
     [
-      "Redis 4, which replicates scripts by their text",
+      "Redis 4, which replicates scripts verbatim",
       [
         "ERR Error running script (call to f_0a): @user_script:1: Write commands not allowed after non deterministic commands. Call redis.replicate_commands()",
       ],
       "refused",
       "Redis 6.2 or newer",
     ],
-    ["a server of a cluster", ["MOVED 1234 10.0.0.1:6379"], "refused", "use new Cluster"],
-    ["a proxy that lost its server", ["upstream failure"], "unavailable", "didn't respond"],
+    ["a cluster node reached with a non-cluster client", ["MOVED 1234 10.0.0.1:6379"], "refused", "use new Cluster"],
+    ["a proxy whose upstream server is down", ["upstream failure"], "unavailable", "didn't respond"],
   ];
-  test.each(cases)("%s", async (_, errors, code, cure) => {
+  test.each(cases)("acquire rejects with an error that explains the problem for %s", async (_, errors, code, cure) => {
     expect(await refusal(connect(await answering(...errors)))).toMatchObject(says(code, cure));
   });
 });

@@ -21,7 +21,7 @@ describe.concurrent.each(Object.entries(singleStores(clients)))("%s on redis-ser
   storeContract({ name, makeStore: () => make(server) });
 });
 
-describe("on a cluster of three", () => {
+describe("on a Redis Cluster with three masters", () => {
   if (!realRedis()) return;
   let cluster: RedisCluster;
   beforeAll(async () => {

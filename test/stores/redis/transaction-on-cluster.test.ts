@@ -13,10 +13,10 @@ if (realRedis()) {
   afterAll(() => cluster?.stop());
 }
 
-describe.each(Object.entries(clusterStores(clients)))("a transaction over %s on a cluster", (_, make) => {
+describe.each(Object.entries(clusterStores(clients)))("locks.transaction with %s on a cluster", (_, make) => {
   if (!realRedis()) return;
 
-  test("changes the keys that have its lock as their hash tag", async () => {
+  test("reads and writes keys whose hash tag is the lock name", async () => {
     const locks = createLocks({ store: await make(cluster) });
     const shop = crypto.randomUUID();
     const [stock, orders] = [`{${shop}}:stock`, `{${shop}}:orders`];
@@ -32,7 +32,7 @@ describe.each(Object.entries(clusterStores(clients)))("a transaction over %s on 
     expect(result).toEqual({ written: true, readReplies: [[null, "2"], null], writeReplies: [1, "OK"] });
   });
 
-  test("refuses locks, reads and writes of other slots, and writes nothing", async () => {
+  test("rejects and writes nothing if its locks, reads, or writes span hash slots", async () => {
     const locks = createLocks({ store: await make(cluster) });
     const refusal = { code: "invalid-argument", message: expect.stringContaining("hash tag") };
     await expect(locks.transaction(["a", "b"], [], () => {})).rejects.toMatchObject(refusal);
@@ -49,7 +49,7 @@ describe.each(Object.entries(clusterStores(clients)))("a transaction over %s on 
 describe("a client whose keyPrefix has a hash tag", () => {
   if (!realRedis()) return;
 
-  test("can take several locks, and its commands get the prefix", async () => {
+  test("can run a transaction with several locks, and applies the prefix to the written keys", async () => {
     const redis = clients.ioredisCluster(cluster, { keyPrefix: "{app}:" });
     const locks = createLocks({ store: ioredisStore(redis) });
     await locks.transaction(["a", "b"], [], () => [["MSET", "first", 1, "second", 2]]);

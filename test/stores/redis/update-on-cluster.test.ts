@@ -14,7 +14,7 @@ if (realRedis()) {
 
 const increment = (value: string | null) => String(Number(value) + 1);
 
-describe.each(Object.entries(clusterStores(clients)))("update over %s on a cluster", (_, make) => {
+describe.each(Object.entries(clusterStores(clients)))("locks.update with %s on a cluster", (_, make) => {
   if (!realRedis()) return;
   const another = async () => createLocks({ store: await make(cluster) });
   let prefix: string;
@@ -22,14 +22,14 @@ describe.each(Object.entries(clusterStores(clients)))("update over %s on a clust
     prefix = crypto.randomUUID();
   });
 
-  test("loses no change of keys on any master", async () => {
+  test("loses no concurrent updates to keys spread across masters", async () => {
     const all = await Promise.all([another(), another(), another()]);
     const keys = Array.from({ length: 12 }, (_, i) => `${prefix}:cart:${i}`);
     await Promise.all(all.flatMap((locks) => keys.map((key) => locks.update(key, increment))));
     expect(await Promise.all(keys.map((key) => all[0].update(key, () => {})))).toEqual(keys.map(() => "3"));
   });
 
-  test("a key with a hash tag needs the lock of that tag, and the error says so", async () => {
+  test("rejects a key with a hash tag unless the lock option matches the tag", async () => {
     const locks = await another();
     const key = `{${prefix}}:items`;
     await expect(locks.update(key, increment)).rejects.toMatchObject({

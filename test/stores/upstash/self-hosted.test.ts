@@ -28,14 +28,14 @@ const STORES: [string, (address: Address) => Store][] = [
 const isScript = ([name]: readonly unknown[]) => String(name).startsWith("EVAL");
 const scriptsSent = () => srh().received.filter(isScript).length;
 
-describe.each(STORES)("%s", (_, makeStore) => {
+describe.each(STORES)("%s with a self-hosted REST server", (_, makeStore) => {
   async function recoverAfterManyTries(): Promise<void> {
     const before = scriptsSent();
     await vi.waitFor(() => expect(scriptsSent()).toBeGreaterThan(before + 3 * FEW_TRIES), SOON);
     srh().isRedisDown = false;
   }
 
-  test("acquires a lock once Redis is back from a restart", async () => {
+  test("keeps retrying an acquire while Redis is down, and succeeds once it's back", async () => {
     srh().isRedisDown = true;
     const locks = createLocks({ store: makeStore(srh()) });
     const [lease] = await Promise.all([locks.acquire(crypto.randomUUID()), recoverAfterManyTries()]);
@@ -47,7 +47,7 @@ describe.each(STORES)("%s", (_, makeStore) => {
     [503, { message: "no healthy upstream" }],
     [429, { error: "Slow down" }],
     [400, { error: "dial tcp 127.0.0.1:6379: connect: connection refused" }],
-  ])("retries until the wait ends after HTTP %i with %j", async (status, body) => {
+  ])("keeps retrying an acquire past the default retry limit after HTTP %i with %j", async (status, body) => {
     await using proxy = await serve((_, response) => response.writeHead(status).end(JSON.stringify(body)));
     const caller = new AbortController();
     const onEvent = (event: LockEvent) => {
@@ -57,7 +57,7 @@ describe.each(STORES)("%s", (_, makeStore) => {
     await expect(locks.acquire("a", { signal: caller.signal })).rejects.toBe("still retrying");
   });
 
-  test.each(["10.1.2.3", "[::1]", "cache"])("omits the address if the proxy can't reach %s", async (host) => {
+  test.each(["10.1.2.3", "[::1]", "cache"])("omits the Redis host and port from the error if the proxy can't reach %s", async (host) => {
     const body = JSON.stringify({ error: `dial tcp ${host}:6379: connect: connection refused` });
     await using proxy = await serve((_, response) => response.writeHead(400).end(body));
     const store = makeStore({ url: proxy.url, token: "a-token" });
@@ -66,7 +66,7 @@ describe.each(STORES)("%s", (_, makeStore) => {
     for (const part of [host, "6379"]) expect(error.message).not.toContain(part);
   });
 
-  test("gives up without waiting if the path is wrong or the script fails", async () => {
+  test("rejects without retrying for the full patienceMs if the URL path is wrong or the script fails", async () => {
     const script = await createScript("return redis.error_reply('cannot connect the dots')");
     for (const url of [`${srh().url}/wrong`, srh().url]) {
       const onRetry = vi.fn();
@@ -96,7 +96,7 @@ describe.each(STORES)("%s", (_, makeStore) => {
     expect(await new Redis({ url: srh().url, token: srh().token }).get(key)).toBe(2);
   });
 
-  test("returns QUEUED if that's what the caller's own script or value says", async () => {
+  test("returns QUEUED unchanged if it's the actual script result or stored value", async () => {
     const store = makeStore(srh());
     const key = crypto.randomUUID();
     const script = await createScript("redis.call('INCR', KEYS[1]) return 'QUEUED'");
@@ -118,18 +118,18 @@ test("restStore fails with unauthorized after one attempt if the token is wrong"
 test.each([
   ["https://redis.example", true],
   ["https://some-name-123.upstash.io", false],
-])("whether a 404 from %s/subscribe means that it has no event streams: %s", async (url, expected) => {
+])("a 404 from %s/subscribe is treated as no support for event streams: %s", async (url, expected) => {
   const fetch = async () => Response.json({ error: "Not found" }, { status: 404 });
   const store = restStore({ url, token: "a-token", fetch });
   const error = await store.subscribe?.("a", () => {}, new AbortController().signal).catch((e) => e);
   expect([error.code, error instanceof NoStreamsError]).toEqual(["unavailable", expected]);
 });
 
-describe("upstashStore's PING", () => {
+describe("the PING that upstashStore sends to diagnose an error", () => {
   const pingsSent = () => srh().received.filter(([name]) => name === "PING").length;
   const makeStore = ({ url, token }: Address) => upstashStore(new Redis({ url, token }), FAST);
 
-  test("is sent once for a permanent error, and again once that message hasn't been seen for a while", async () => {
+  test("is sent once for a permanent error, and again if the same message recurs 11 seconds later", async () => {
     const pings: number[] = [];
     let status = 403;
     await using proxy = await serve(async (request, response) => {
@@ -170,7 +170,7 @@ describe("upstashStore's PING", () => {
     [401, "Account disabled"],
     [403, "Account disabled"],
     [503, "Something else"],
-  ])("leaves the server's message in the error if it gets HTTP %i with %j", async (status, error) => {
+  ])("doesn't replace the server's original error message if the PING gets HTTP %i with %j", async (status, error) => {
     await using proxy = await serve(async (request, response) => {
       const isPing = (await text(request)) === '["PING"]';
       response.writeHead(isPing ? status : 403);

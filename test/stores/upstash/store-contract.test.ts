@@ -11,7 +11,7 @@ const srh = testSrh();
 
 const clients = CLIENTS.filter(([name]) => name === "defaults" || name.startsWith("@upstash/redis"));
 
-describe.concurrent.each(clients)("over a client with %s", (client, options) => {
+describe.concurrent.each(clients)("using an Upstash client with %s", (client, options) => {
   storeContract({ name: `upstashStore, ${client}`, makeStore: () => upstashStore(run.redis(options)) });
 });
 

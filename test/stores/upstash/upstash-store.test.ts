@@ -35,8 +35,8 @@ async function expectRefusal(locks: Locks, code: string, name = newName()): Prom
     expect(everything).not.toContain(secret);
 }
 
-describe.each(CLIENTS)("over a client with %s", (_, options) => {
-  test("P3 a lost acquire reply costs one retry, and metadata is returned unchanged", async () => {
+describe.each(CLIENTS)("upstashStore using a client with %s", (_, options) => {
+  test("P3 acquire succeeds after a lost response, and metadata is returned unchanged", async () => {
     const locks = run.locks(options);
     await (await locks.acquire(newName())).release();
     for (const metadata of [
@@ -62,7 +62,7 @@ describe.each(CLIENTS)("over a client with %s", (_, options) => {
     }
   });
 
-  test("P4 if the server never answers, the acquire fails within its lease, not after the client's retries", async () => {
+  test("P4 tryAcquire rejects with unavailable before the client's own timeout if the server never responds", async () => {
     const name = newName();
     run.gateway.faults.inject({ action: "hang", times: Number.POSITIVE_INFINITY, when: isAbout(name) });
     const failure = run.locks(options).tryAcquire(name, { ttlMs: 600 });
@@ -79,7 +79,7 @@ describe.each(CLIENTS)("over a client with %s", (_, options) => {
 });
 
 describe("a failed request", () => {
-  test("is repeated after a 5xx, although the client hides the status", async () => {
+  test("is retried after a 5xx response, even though the Upstash client hides the status code", async () => {
     const name = newName();
     const events: LockEvent[] = [];
     const locks = run.locks({}, {}, (event) => events.push(event));
@@ -90,7 +90,7 @@ describe("a failed request", () => {
     );
   });
 
-  test("is not repeated when the token is wrong", async () => {
+  test("isn't retried if the token is wrong", async () => {
     const redis = new Redis({ url: run.gateway.url, token: "wrong", enableTelemetry: false });
     const { requests } = await run.gateway.meter.read();
     await expectRefusal(createLocks({ store: upstashStore(redis) }), "unauthorized");
@@ -98,7 +98,7 @@ describe("a failed request", () => {
   });
 
   test.each(["<html>502 EVALSHA secret</html>", "{}", '{"error":"Bad Gateway"}', "[]", '"text"', ""])(
-    "is unavailable if a proxy responds %j",
+    "rejects with unavailable if a proxy responds with the body %j",
     async (body) => {
       vi.stubGlobal("fetch", async () => new Response(body));
       await expectRefusal(run.locks({}, { retry: { retries: 1, minDelayMs: 1 } }), "unavailable");
@@ -106,7 +106,7 @@ describe("a failed request", () => {
   );
 });
 
-test("commands of locks are sent alone, despite auto-pipelining, and pass the client's middleware", async () => {
+test("lock commands bypass auto-pipelining but still go through the client's middleware", async () => {
   const redis = run.redis();
   const seen: unknown[] = [];
   redis.use(async (request, next) => {
@@ -124,7 +124,7 @@ test("commands of locks are sent alone, despite auto-pipelining, and pass the cl
 
 // A global database has replicas, which may lag behind or lack a script.
 test.each([[{}], [{ oldest: true }]])(
-  "each script is sent with the sync token of the response before, also to a replica without it (%o)",
+  "each script request carries the previous response's sync token, even after a script cache miss (%o)",
   async (options) => {
     const locks = run.locks(options);
     await (await locks.acquire(newName())).release();
@@ -154,7 +154,7 @@ test.each([[{}], [{ oldest: true }]])(
 
 describe("a waiter", () => {
   test.each(CLIENTS.filter(([name]) => /^(defaults|responseEncoding|@upstash)/.test(name)))(
-    "learns of its grant from the stream, and confirms it, over a client with %s",
+    "is notified through the event stream and confirms the lock in one request, using a client with %s",
     async (_, options) => {
       const name = newName();
       const [ours, theirs] = [run.locks(options), run.locks(options)];
@@ -182,7 +182,7 @@ describe("a waiter", () => {
     },
   );
 
-  test("polls if the client has its own requester, which has no stream", async () => {
+  test("can't subscribe if the client has a custom requester, but tryAcquire still works", async () => {
     const { client } = run.redis() as unknown as { client: { request(request: unknown): unknown } };
     const store = upstashStore(
       new Redis({ request: (request: unknown) => client.request(request) } as never),
@@ -191,7 +191,7 @@ describe("a waiter", () => {
     expect(await createLocks({ store }).tryAcquire(newName())).not.toBeNull();
   });
 
-  test("does not wait forever for a stream: it has to open within timeoutMs", async () => {
+  test("subscribe rejects with unavailable if the event stream doesn't open within timeoutMs", async () => {
     const isStream = ({ path }: FaultRequest) => path.startsWith("/subscribe/");
     run.gateway.faults.inject({ action: "hang", when: isStream });
     const store = upstashStore(run.redis(), { timeoutMs: 100 });
@@ -208,16 +208,16 @@ test.each([
   config,
   { eval: () => {}, evalsha: () => {}, sendCommand: () => {}, status: "end" },
   new Redis(config).pipeline(),
-])("%s is refused, and the error says what to pass", (foreign) => {
+])("upstashStore throws for the non-client argument %s, and the error says what to pass", (foreign) => {
   expect(() => upstashStore(foreign as never)).toThrow("new Redis({ url, token })");
 });
 
-test("a client that would send the token unencrypted is refused", () => {
+test("upstashStore throws if the client would send its token over plain HTTP", () => {
   expect(() => upstashStore(new Redis({ ...config, url: "http://eu1-db.upstash.io" }))).toThrow("https:");
 });
 
 test.each([{ timeoutMs: 0 }, { timeout: 1000 }, { retry: { retries: -1 } }])(
-  "P12 the option %j is refused at once",
+  "P12 upstashStore throws immediately for the invalid options %j",
   (options) => {
     expect(() => upstashStore(new Redis(config), options as never)).toThrow(
       expect.objectContaining({ code: "invalid-argument" }),
@@ -225,7 +225,7 @@ test.each([{ timeoutMs: 0 }, { timeout: 1000 }, { retry: { retries: -1 } }])(
   },
 );
 
-test("clients of every entry point are accepted", () => {
+test("upstashStore accepts Node, Cloudflare, Fastly, and custom-requester clients", () => {
   upstashStore(new Redis(config));
   upstashStore(new CloudflareRedis(config));
   upstashStore(new FastlyRedis({ ...config, backend: "db" }));

@@ -11,6 +11,6 @@ function firstBytes(): number[] {
   }
 }
 
-it("the SDK's random bytes do not depend on the tests that ran before", () => {
+it("systemClock.randomBytes returns the same bytes each time virtual time starts", () => {
   expect(firstBytes()).toEqual(firstBytes());
 });

@@ -15,7 +15,7 @@ afterAll(() => network[Symbol.asyncDispose]());
 const newBench = (): Bench => ({ network, measurements: createMeasurements(), runs: 1, progress: () => {} });
 const read = (page: string) => readFile(new URL(`../../../docs/${page}`, import.meta.url), "utf8");
 
-it("the object takes two requests and a quarter of Upstash's price, as the manual says", async () => {
+it("a Durable Object lock takes two requests and costs at most a quarter of Upstash's price, as documented", async () => {
   const bench = newBench();
   await objectCounts(bench);
   const rows = bench.measurements.rows();
@@ -35,7 +35,7 @@ it("the object takes two requests and a quarter of Upstash's price, as the manua
   expect(await read("maintainers/benchmarks.md")).toContain(objectCountTable(rows));
 });
 
-it("measures the handover and the grants in a second of both stores", async () => {
+it("the benchmark measures lock handover time and grants per second for Redis and a Durable Object", async () => {
   const bench = newBench();
   await objectHandover(bench, 4, 3);
   await objectGrants(bench, [2], 100);

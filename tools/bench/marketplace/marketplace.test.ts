@@ -8,8 +8,8 @@ import { GUARDS } from "./guards.ts";
 import { accountOf, audit, FUNDS, inventoryOf, MARKET, newItem, trades } from "./market.ts";
 import { marketplace } from "./marketplace.ts";
 
-describe.skipIf(redisServerPath() === null && !process.env.CI)("the marketplace", () => {
-  it("counts the purchases with each kind of protection, and prints one table", async () => {
+describe.skipIf(redisServerPath() === null && !process.env.CI)("the marketplace benchmark", () => {
+  it("reports a listing count and a table row for each concurrency-control strategy", async () => {
     const measurements = createMeasurements();
     await using network = await startNetwork("redis-server");
     const bench = { network, measurements, runs: 1, progress: () => {} };
@@ -22,7 +22,7 @@ describe.skipIf(redisServerPath() === null && !process.env.CI)("the marketplace"
     }
   });
 
-  it("detects an item that was sold twice", async () => {
+  it("the audit detects an item that was sold twice", async () => {
     await using server = await startRedisServer();
     const redis = new Redis({ port: server.port, host: "127.0.0.1" });
     try {

@@ -12,7 +12,7 @@ beforeAll(async () => {
   prices = await measurePrices();
 }, 300_000);
 
-test("the table of docs/concepts/costs.md has the costs in the steady state", async () => {
+test("the price table in docs/concepts/costs.md matches the measured steady-state costs", async () => {
   await expectFigures("docs/concepts/costs.md", "| `isFirst`, a duplicate", /^\|.*\|/gs, [
     priceTable(prices),
   ]);
@@ -21,7 +21,7 @@ test("the table of docs/concepts/costs.md has the costs in the steady state", as
 const CRON_GUIDES = ["docs/guides/cron.md", ...globSync("docs/guides/cron/*.md", { cwd: ROOT })];
 const WITH_THREE_SERVERS = /\b(cron|node|command-line)\.md$/;
 
-test.each(CRON_GUIDES)("%s says from which frequency a job leaves the free tier", async (page) => {
+test.each(CRON_GUIDES)("%s states the shortest job interval that fits in the Upstash free tier", async (page) => {
   const runs = [prices.eachMinute.run, ...(WITH_THREE_SERVERS.test(page) ? [prices.threeServers] : [])];
   await expectFigures(
     page,
@@ -31,7 +31,7 @@ test.each(CRON_GUIDES)("%s says from which frequency a job leaves the free tier"
   );
 });
 
-test("an editor's lease costs about 3,800 commands an hour, as docs/guides/service/costs.md says", async () => {
+test("holding an editor lock with useLock costs about 3,800 commands an hour, as docs/guides/service/costs.md says", async () => {
   const lease = await measureEditor(false);
   expect(lease.commands).toBeLessThan(3850);
   expect(prices.editor.commands, "with the watch and alerts").toBeLessThan(4650);

@@ -33,7 +33,7 @@ describe(`the list of ${MUTANTS.length} mutants`, () => {
     },
   );
 
-  it("a mutant is rejected if the code has changed", async () => {
+  it("loadMutant rejects if the text to replace doesn't occur exactly once in the source", async () => {
     const [mutant] = MUTANTS as [Mutant];
     const changed = (find: string) => loadMutant({ ...mutant, find });
     await expect(changed("what nobody wrote")).rejects.toThrow(/occurs 0 times in .*, not once/);
@@ -42,7 +42,7 @@ describe(`the list of ${MUTANTS.length} mutants`, () => {
 });
 
 // Testing every mutant takes minutes: `npm run simulate -- --mutants`.
-describe("some mutants", () => {
+describe("simulating a sample of mutants", () => {
   it.each<readonly [string, string]>([
     ["release-of-any-holder", "agreement"],
     ["fence-kept-on-hand-over", "fences"],
@@ -56,7 +56,7 @@ describe("some mutants", () => {
     ["nothing-given-back", "leftovers"],
     ["restart-votes-at-once", "exclusion"],
     ...MUTANTS.filter(({ file }) => !file.startsWith("core/")).map(({ name }) => [name, "jobs"] as const),
-  ])("%s: found by the check %s", { timeout: 240_000 }, async (name, check) => {
+  ])("the mutant %s is caught by the %s check", { timeout: 240_000 }, async (name, check) => {
     const mutant = MUTANTS.find((one) => one.name === name) as Mutant;
     const { seed = 1, primitive = "mutex", scene = "busy", faults } = mutant;
     const code = await loadMutant(mutant);

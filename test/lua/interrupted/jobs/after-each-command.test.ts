@@ -9,25 +9,25 @@ import { beginAsk, JOB_COMMANDS, newTasks, type StoppedCommand, TASK_COMMANDS } 
 // Some tests stop a script at twenty points, and send a dozen requests after each.
 vi.setConfig({ testTimeout: 60_000 });
 
-onRealEngine("a script of jobs that is stopped after each of its commands", (f) => {
+onRealEngine("a cron or once script interrupted at any command", (f) => {
   const client = () => storeCommands(restStore({ url: f.gateway.url, token: TOKEN, retry: { retries: 0 } }));
   const callers = () => ({ stopped: client(), later: client(), current: true });
   const { newJob, newKey } = newTasks(f);
 
-  it.each(JOB_COMMANDS)("$what: a repetition completes it (job)", (given) =>
+  it.each(JOB_COMMANDS)("$what: a retry gives the same reply and stored state as an uninterrupted script (job)", (given) =>
     completes(f, client(), given, newJob),
   );
-  it.each(TASK_COMMANDS)("$what: a repetition completes it (once)", (given) =>
+  it.each(TASK_COMMANDS)("$what: a retry gives the same reply and stored state as an uninterrupted script (once)", (given) =>
     completes(f, client(), given, newKey),
   );
-  it.each(JOB_COMMANDS)("$what: a dead client leaves nothing broken (job)", (given) =>
+  it.each(JOB_COMMANDS)("$what: the next caller finds consistent state if the client dies without retrying (job)", (given) =>
     leavesNothingBroken(f, callers(), given, newJob),
   );
-  it.each(TASK_COMMANDS)("$what: a dead client leaves nothing broken (once)", (given) =>
+  it.each(TASK_COMMANDS)("$what: the next caller finds consistent state if the client dies without retrying (once)", (given) =>
     leavesNothingBroken(f, callers(), given, newKey),
   );
 
-  it("a full history: each delivery removes as many runs as it needs room for", async () => {
+  it("an oversized job history is trimmed to 200 runs over several deliveries", async () => {
     const task = newJob();
     const commands = client();
     await commands.begin(beginAsk(task, 10), {});
@@ -45,7 +45,7 @@ onRealEngine("a script of jobs that is stopped after each of its commands", (f) 
   });
 });
 
-onRealEngine("a script of one version is stopped, and another version continues", (f) => {
+onRealEngine("a cron or once script interrupted in one Holdfast version and followed by another version", (f) => {
   const { newJob, newKey } = newTasks(f);
   const commandsOf = ({ core, cron }: Version) =>
     cron.storeCommands(core.restStore({ url: f.gateway.url, token: TOKEN, retry: { retries: 0 } }));
@@ -55,14 +55,14 @@ onRealEngine("a script of one version is stopped, and another version continues"
       [current, release],
       [release, current],
     ] as const)
-      describe(`${stopped.name}, then ${later.name}`, () => {
+      describe(`interrupted in ${stopped.name}, continued by ${later.name}`, () => {
         const callers = () => ({ stopped: commandsOf(stopped), later: commandsOf(later), current: false });
         // Released versions create the record if it's missing, and set its TTL last.
         const own = ({ unlisted }: StoppedCommand) => stopped === current || !unlisted;
-        it.each(JOB_COMMANDS.filter(own))("$what (job)", (given) =>
+        it.each(JOB_COMMANDS.filter(own))("$what: the next caller finds consistent state (job)", (given) =>
           leavesNothingBroken(f, callers(), given, newJob),
         );
-        it.each(TASK_COMMANDS.filter(own))("$what (once)", (given) =>
+        it.each(TASK_COMMANDS.filter(own))("$what: the next caller finds consistent state (once)", (given) =>
           leavesNothingBroken(f, callers(), given, newKey),
         );
       });

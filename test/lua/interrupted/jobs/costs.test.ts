@@ -5,7 +5,7 @@ import { MOST_CALLS } from "./interruptions.ts";
 
 const HOUR_MS = 3_600_000;
 
-onRealEngine(`no script of jobs runs more than ${MOST_CALLS} commands, however much data there is`, (f) => {
+onRealEngine(`the limit of ${MOST_CALLS} Redis commands per cron script`, (f) => {
   /** From now on, stops any script that exceeds `MOST_CALLS` commands. */
   const limitScripts = () =>
     f.gateway.faults.inject({
@@ -14,7 +14,7 @@ onRealEngine(`no script of jobs runs more than ${MOST_CALLS} commands, however m
       times: Number.POSITIVE_INFINITY,
     });
 
-  it("with a thousand scheduled times", async () => {
+  it("isn't exceeded when cron.missed checks 1,000 scheduled times", async () => {
     const job = f.name();
     const { cron } = cronClient(f);
     const now = Math.floor(Date.now() / HOUR_MS) * HOUR_MS;
@@ -26,7 +26,7 @@ onRealEngine(`no script of jobs runs more than ${MOST_CALLS} commands, however m
     expect(f.gateway.faults.lastScript).toMatchObject({ stopped: false });
   });
 
-  it("with a history of 200 runs that all died, and with many jobs", async () => {
+  it("isn't exceeded when reading a history with 199 abandoned runs or listing 40 jobs", async () => {
     const prefix = `${f.name()}-`;
     const { cron } = cronClient(f);
     const jobs = Array.from({ length: 40 }, (_, i) => `${prefix}${i}`);

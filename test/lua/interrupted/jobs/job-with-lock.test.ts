@@ -16,7 +16,7 @@ const ATTEMPTS = [
   ["an attempt after a failure", 2],
 ] as const;
 
-onRealEngine("a script that carries a job's start or end, and is stopped after each of its commands", (f) => {
+onRealEngine("a combined lock and cron job script interrupted at any command", (f) => {
   async function warmClient(waitUntil = (_: Promise<unknown>) => {}) {
     const client = cronClient(f, { waitUntil });
     await client.cron.run({ job: f.name(), occurrence }, () => {});
@@ -61,7 +61,7 @@ onRealEngine("a script that carries a job's start or end, and is stopped after e
   }
 
   describe.each([acquireAndBeginJobScript, finishAndReleaseJobScript])("$name", (script) => {
-    it.each(ATTEMPTS)("a repetition completes %s", async (_, attempt) => {
+    it.each(ATTEMPTS)("retrying the script completes %s", async (_, attempt) => {
       const { cron } = await warmClient();
       await atEachPoint(script, async (job, stop) => {
         if (attempt === 2) await cron.run({ job, occurrence }, fails("declined")).catch(() => {});
@@ -78,7 +78,7 @@ onRealEngine("a script that carries a job's start or end, and is stopped after e
       });
     });
 
-    it("after a dead client, the next delivery has its result, or runs and knows whether the function has run", () =>
+    it("if the client dies, the next delivery gets the stored result or runs, with interrupted set on a rerun", () =>
       atEachPoint(script, async (job, stop) => {
         const runs = await deliverAndDie(job, script, stop);
         const [{ cron }, { locks }] = [cronClient(f), f.client()];
@@ -94,7 +94,7 @@ onRealEngine("a script that carries a job's start or end, and is stopped after e
       }));
   });
 
-  it.each(ATTEMPTS)("withdraw-job-start: a repetition cancels %s", async (_, attempt) => {
+  it.each(ATTEMPTS)("retrying the withdraw-job-start script cancels %s", async (_, attempt) => {
     const work: Promise<unknown>[] = [];
     const { cron, network } = await warmClient((one) => void work.push(one));
     /** Starts an attempt and aborts before the response arrives. */

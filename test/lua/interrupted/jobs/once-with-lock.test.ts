@@ -12,7 +12,7 @@ import { onRealEngine } from "../../../support/fixture.ts";
 
 const describeRun = ({ attempt, interrupted }: OnceRun) => ({ attempt, interrupted });
 
-onRealEngine("a script of once that is stopped after each of its commands", (f) => {
+onRealEngine("a once script interrupted at any command", (f) => {
   async function warmClient() {
     const client = cronClient(f);
     await client.once(f.name(), () => {});
@@ -66,7 +66,7 @@ onRealEngine("a script of once that is stopped after each of its commands", (f) 
     it.each([
       ["the first attempt", 1],
       ["an attempt after a failure", 2],
-    ])("a repetition completes %s", (__, attempt) =>
+    ])("retrying the script completes %s", (__, attempt) =>
       atEachPoint(script, async (key, stop) => {
         const { once } = await warmClient();
         if (attempt === 2) await once(key, fails("declined")).catch(() => {});
@@ -78,7 +78,7 @@ onRealEngine("a script of once that is stopped after each of its commands", (f) 
       }),
     );
 
-    it("after a dead client, the next call has its result, or runs and knows whether the function has run", () =>
+    it("if the client dies, the next call gets the stored result or runs, with interrupted set on a rerun", () =>
       atEachPoint(script, async (key, stop) => {
         const runs = await callAndDie(key, script, stop);
         const { outcome, result } = await cronClient(f).once<unknown>(key, describeRun);
@@ -100,7 +100,7 @@ onRealEngine("a script of once that is stopped after each of its commands", (f) 
       return atEachPoint(forgetScript, play, 3);
     }
 
-    it("a repetition completes it", () =>
+    it("deletes the stored result when the script is retried", () =>
       withResult(async (key, stop) => {
         const { once } = cronClient(f);
         stop();
@@ -109,7 +109,7 @@ onRealEngine("a script of once that is stopped after each of its commands", (f) 
         expect(result).toEqual({ attempt: 1, interrupted: false });
       }));
 
-    it("without a repetition, the result is whole or gone", async () => {
+    it("leaves the stored result either intact or fully deleted if no retry succeeds", async () => {
       const results: unknown[] = [];
       await withResult(async (key, stop) => {
         const { once, network } = cronClient(f);
@@ -127,7 +127,7 @@ onRealEngine("a script of once that is stopped after each of its commands", (f) 
   it.each([
     ["the first attempt", 1],
     ["an attempt after a failure", 2],
-  ])("withdraw-start: a repetition cancels %s", (_, attempt) => {
+  ])("retrying the withdraw-start script cancels %s", (_, attempt) => {
     const scene = async (key: string, stop: () => void) => {
       const work: Promise<unknown>[] = [];
       const { once, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });

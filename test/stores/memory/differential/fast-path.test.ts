@@ -136,14 +136,14 @@ beforeAll(async () => {
   build = await startBothWays();
 });
 
-describe("the fast path", () => {
-  it("sends the commands and the reply of the general way, and answers in each of these scripts", async () => {
+describe("the Lua scripts' fast path", () => {
+  it("is used by each tested script, and produces the same commands and reply as the general path", async () => {
     const bothWays = build();
     await tryAll(bothWays);
     for (const [{ name }] of REQUESTS) expect(bothWays.answered.get(name), name).toBeGreaterThan(3);
   });
 
-  it("answers again once a lock-delay is over", async () => {
+  it("is used again after a lock delay has passed", async () => {
     const { emptySides, answered } = build();
     const { call, server, now } = emptySides();
     call("SET", "{n}", `mutex 1 0 ${FENCE} 5 0 - - 0 - - expired 0 ${now - 1} 0 0 0 -`);
@@ -153,7 +153,7 @@ describe("the fast path", () => {
   });
 
   it.each(MUTANTS.filter(({ file }) => file.endsWith("fast-path.lua")))(
-    "is found to differ with the mistake $name",
+    "differs detectably from the general path with the injected bug $name",
     async ({ file, find, replace }) => {
       const read = (path: string) =>
         path === file ? replaceOnce(readFile(path), find, replace) : readFile(path);

@@ -52,7 +52,7 @@ function stoppingAfter({ call }: RedisSides, commands: number): Store {
 }
 
 it.each(["memory", "server"] as const)(
-  "a skipped waiter that returns to the front gets a semaphore that has room for it [%s]",
+  "a waiter that was skipped as dead gets a free permit when it returns to the front of the queue [%s]",
   async (side) => {
     const sides = freshSides();
     const { store } = sides[side];
@@ -62,7 +62,7 @@ it.each(["memory", "server"] as const)(
   },
 );
 
-it("P13 it also gets it if its script is stopped at any command, and repeated", async () => {
+it("P13 a skipped waiter that returns gets a free permit even if its script is interrupted and retried", async () => {
   let commands = 0;
   for (let wasStopped = true; wasStopped; commands++) {
     const sides = freshSides();

@@ -16,7 +16,7 @@ export function compareSeeds(count: number, length: number, { mustReachAll = fal
   });
 
   it.each(Object.entries(SUBJECTS))(
-    `%s: the scripts agree with the memory store in ${count} sequences of ${length} moves`,
+    `%s: the Lua scripts match the memory store over ${count} sequences of ${length} random operations`,
     { timeout: 600_000 },
     async (_, subject) => {
       for (let seed = first; seed < first + count; seed++) {
