@@ -127,9 +127,17 @@ it.each([
   ["an unclosed quote", `${URL}="${url}\n${TOKEN}="s3cret\n`, /line 1 of /],
   ["two settings on one line", `${LINES}A=1 HOLDFAST_NAMESPACE=shop\n`, /line 4 of .* HOLDFAST_NAMESPACE=…/],
   ["a lowercase variable name", `${LINES}holdfast_namespace=shop\n`, /line 4 of .* HOLDFAST_NAMESPACE=…/],
-  ["a variable name prefixed with env.", `${LINES}env.HOLDFAST_NAMESPACE=shop\n`, /line 4 of .* HOLDFAST_NAMESPACE=…/],
+  [
+    "a variable name prefixed with env.",
+    `${LINES}env.HOLDFAST_NAMESPACE=shop\n`,
+    /line 4 of .* HOLDFAST_NAMESPACE=…/,
+  ],
   ["a setting without =", `${LINES}HOLDFAST_NAMESPACE shop\n`, /line 4 of .* HOLDFAST_NAMESPACE=…/],
-  ["a setting inside a multiline quoted value", `${LINES}NOTE="a\nHOLDFAST_NAMESPACE=shop\nB=b"\n`, /line 5 of /],
+  [
+    "a setting inside a multiline quoted value",
+    `${LINES}NOTE="a\nHOLDFAST_NAMESPACE=shop\nB=b"\n`,
+    /line 5 of /,
+  ],
   [
     "an invisible character inside the token",
     `${URL}=${url}\n${TOKEN}=s3c\u{ad}ret\n`,
@@ -151,8 +159,11 @@ it.each([
     /Use a URL that starts with rediss:/,
   ],
   ["a semicolon after the URL", `${URL}=${url};\n${TOKEN}=s3cret\n`, /UPSTASH_REDIS_REST_URL contains ";"/],
-])("the error explains the problem without revealing the token if the env file has %s", async (_what, bytes, message) => {
-  const error = await read(bytes).catch((thrown: Error) => thrown);
-  expect(error).toMatchObject({ exitCode: 78, message: expect.stringMatching(message) });
-  expect(String(error)).not.toMatch(/s3c/);
-});
+])(
+  "the error explains the problem without revealing the token if the env file has %s",
+  async (_what, bytes, message) => {
+    const error = await read(bytes).catch((thrown: Error) => thrown);
+    expect(error).toMatchObject({ exitCode: 78, message: expect.stringMatching(message) });
+    expect(String(error)).not.toMatch(/s3c/);
+  },
+);

@@ -83,8 +83,11 @@ it("--help and --version print to stdout and exit with code 0", async () => {
   expect(await runHoldfast(["--version"])).toMatchObject({ code: 0, out: "1.2.3\n" });
 });
 
-it.each(["bash", "zsh", "fish", "powershell"])("the completion command prints a completion script for %s", async (shell) => {
-  const log = vi.spyOn(console, "log").mockImplementation(() => {});
-  expect((await runHoldfast(["completion", shell])).code).toBe(0);
-  expect(String(log.mock.calls[0])).toMatch(/holdfast complete '?--/);
-});
+it.each(["bash", "zsh", "fish", "powershell"])(
+  "the completion command prints a completion script for %s",
+  async (shell) => {
+    const log = vi.spyOn(console, "log").mockImplementation(() => {});
+    expect((await runHoldfast(["completion", shell])).code).toBe(0);
+    expect(String(log.mock.calls[0])).toMatch(/holdfast complete '?--/);
+  },
+);

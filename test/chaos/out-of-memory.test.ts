@@ -19,14 +19,17 @@ const KINDS: [string, (locks: Locks) => Promise<Lease>][] = [
 ];
 
 describe.skipIf(!realRedis())("redis-server is out of memory", () => {
-  it.each(KINDS)("acquiring %s fails with an out-of-memory error, and succeeds once memory is available", async (_, take) => {
-    await using scene = await startScene();
-    const { locks } = scene.client();
-    const makeRoom = await fill(scene);
-    await expect(take(locks)).rejects.toMatchObject(OUT_OF_MEMORY);
-    await makeRoom();
-    expect(await (await take(locks)).release()).toBe("released");
-  });
+  it.each(KINDS)(
+    "acquiring %s fails with an out-of-memory error, and succeeds once memory is available",
+    async (_, take) => {
+      await using scene = await startScene();
+      const { locks } = scene.client();
+      const makeRoom = await fill(scene);
+      await expect(take(locks)).rejects.toMatchObject(OUT_OF_MEMORY);
+      await makeRoom();
+      expect(await (await take(locks)).release()).toBe("released");
+    },
+  );
 
   it.each(KINDS)(
     "releasing %s fails, and the client completes the release once memory is available",

@@ -24,22 +24,25 @@ onRealEngine("CLI connection settings", (fixture) => {
     expect(JSON.parse(out)).toMatchObject({ ok: true, database: { over: "REST" } });
   });
 
-  it.skipIf(redisServerPath() === null)("connects to a redis:// URL in HOLDFAST_REDIS_URL, and reports authentication and connection errors", async () => {
-    await using redis = await startRedisServer();
-    const env = { HOLDFAST_REDIS_URL: redis.url };
-    expect(await run(env)).toMatchObject({ code: 0, out: "ran\n", err: "" });
-    expect((await cli.run(["ls"], { env })).out).toContain("mutex");
-    expect(await run({ HOLDFAST_REDIS_URL: redis.url.replace("//", "//ann:secret@") })).toMatchObject({
-      code: 77,
-      err: "holdfast: HOLDFAST_REDIS_URL: check the username and password (WRONGPASS).\n",
-    });
-    await redis.stop();
-    // Vercel's variables may belong to another database.
-    expect(await run({ ...vercel(), ...env })).toMatchObject({
-      code: 69,
-      err: "holdfast: the Redis server at HOLDFAST_REDIS_URL cannot be reached (ECONNREFUSED).\n",
-    });
-  });
+  it.skipIf(redisServerPath() === null)(
+    "connects to a redis:// URL in HOLDFAST_REDIS_URL, and reports authentication and connection errors",
+    async () => {
+      await using redis = await startRedisServer();
+      const env = { HOLDFAST_REDIS_URL: redis.url };
+      expect(await run(env)).toMatchObject({ code: 0, out: "ran\n", err: "" });
+      expect((await cli.run(["ls"], { env })).out).toContain("mutex");
+      expect(await run({ HOLDFAST_REDIS_URL: redis.url.replace("//", "//ann:secret@") })).toMatchObject({
+        code: 77,
+        err: "holdfast: HOLDFAST_REDIS_URL: check the username and password (WRONGPASS).\n",
+      });
+      await redis.stop();
+      // Vercel's variables may belong to another database.
+      expect(await run({ ...vercel(), ...env })).toMatchObject({
+        code: 69,
+        err: "holdfast: the Redis server at HOLDFAST_REDIS_URL cannot be reached (ECONNREFUSED).\n",
+      });
+    },
+  );
 
   it.each<[string, Record<string, string>, number, RegExp]>([
     ["no connection variables are set", {}, 78, /UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN/],
@@ -56,7 +59,12 @@ onRealEngine("CLI connection settings", (fixture) => {
       64,
       /^holdfast: HOLDFAST_NAMESPACE and --namespace /,
     ],
-    ["HOLDFAST_URL has no scheme", { HOLDFAST_URL: "localhost:8787", HOLDFAST_API_KEY: "key" }, 64, /HOLDFAST_URL must/],
+    [
+      "HOLDFAST_URL has no scheme",
+      { HOLDFAST_URL: "localhost:8787", HOLDFAST_API_KEY: "key" },
+      64,
+      /HOLDFAST_URL must/,
+    ],
     ["the token is wrong", { UPSTASH_REDIS_REST_TOKEN: "wrong-secret" }, 77, /^(?!.*wrong-secret)/],
     [
       "the REST URL starts with redis://",

@@ -55,14 +55,17 @@ onRealEngine("holdfast doctor on a server whose Lua scripting differs from Redis
     end }
     ${source}`;
 
-  it.each(PAYLOADS)("reports an error if RESTORE creates a string instead of $what", async ({ what, dump }) => {
-    const finding = await check(lifetimes, restoring(dump, "real.call('SET', key, 'x', 'PX', 10000)"));
-    expect(finding).toMatchObject({
-      status: "problem",
-      severity: "error",
-      found: expect.stringContaining(what),
-    });
-  });
+  it.each(PAYLOADS)(
+    "reports an error if RESTORE creates a string instead of $what",
+    async ({ what, dump }) => {
+      const finding = await check(lifetimes, restoring(dump, "real.call('SET', key, 'x', 'PX', 10000)"));
+      expect(finding).toMatchObject({
+        status: "problem",
+        severity: "error",
+        found: expect.stringContaining(what),
+      });
+    },
+  );
 
   it.each(PAYLOADS)("reports a warning if RESTORE rejects $what", async ({ dump }) => {
     const finding = await check(lifetimes, restoring(dump, "{ err = 'ERR foreign payload' }"));

@@ -41,25 +41,31 @@ test.each([
   [["--strict-key-locking"], "{a}:2", "{a}:1"],
   [["--strict-key-locking", "--no-declared-keys-only"], "other", "count"],
   [["--strict-key-locking", "--declared-keys-only"], "{a}:2", "{a}:1"],
-])("holdfast-gateway with %j rejects a script that accesses a key not listed in KEYS", async (args, key, declared) => {
-  const response = await fetch(await urlOf(run(["--port", "0", ...args])), {
-    method: "POST",
-    headers: { authorization: "Bearer local-token" },
-    body: JSON.stringify(["EVAL", "return redis.call('GET', ARGV[1])", 1, declared, key]),
-  });
-  expect(await response.json()).toEqual({ error: expect.stringContaining(`Key was: ${key}`) });
-});
+])(
+  "holdfast-gateway with %j rejects a script that accesses a key not listed in KEYS",
+  async (args, key, declared) => {
+    const response = await fetch(await urlOf(run(["--port", "0", ...args])), {
+      method: "POST",
+      headers: { authorization: "Bearer local-token" },
+      body: JSON.stringify(["EVAL", "return redis.call('GET', ARGV[1])", 1, declared, key]),
+    });
+    expect(await response.json()).toEqual({ error: expect.stringContaining(`Key was: ${key}`) });
+  },
+);
 
 describe("holdfast-gateway exit codes", () => {
-  test.each(["SIGINT", "SIGTERM"] as const)("exits with code 0 on %s, even with an open stream", async (signal) => {
-    const gateway = run(["--port", "0"]);
-    const url = await urlOf(gateway);
-    const stream = await fetch(`${url}/subscribe/c?_token=local-token`);
-    gateway.child.kill(signal);
-    expect((await gateway.ended).code).toBe(0);
-    await stream.body?.cancel().catch(() => {});
-    await expect(ping(url, "local-token")).rejects.toThrow();
-  });
+  test.each(["SIGINT", "SIGTERM"] as const)(
+    "exits with code 0 on %s, even with an open stream",
+    async (signal) => {
+      const gateway = run(["--port", "0"]);
+      const url = await urlOf(gateway);
+      const stream = await fetch(`${url}/subscribe/c?_token=local-token`);
+      gateway.child.kill(signal);
+      expect((await gateway.ended).code).toBe(0);
+      await stream.body?.cancel().catch(() => {});
+      await expect(ping(url, "local-token")).rejects.toThrow();
+    },
+  );
 
   test("exits with code 1 and suggests --port if the port is in use", async () => {
     await using other = await startRedisServer();

@@ -109,7 +109,11 @@ it.each<[string, Record<string, string>, RegExp]>([
     { "package.json": INSTALLED, "src/index.ts": "", "wrangler.toml": "" },
     /src\/index\.ts, wrangler\.toml/,
   ],
-  ['an existing "dev" script', { "package.json": INSTALLED.replace("{", '{"scripts":{"dev":"next"},') }, /"dev" script/],
+  [
+    'an existing "dev" script',
+    { "package.json": INSTALLED.replace("{", '{"scripts":{"dev":"next"},') },
+    /"dev" script/,
+  ],
 ])("holdfast init rejects a folder with %s", (_, files, text) => {
   expect(() => planWorkerProject(folderWith(Object.entries(files)))).toThrow(text);
 });

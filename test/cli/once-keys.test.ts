@@ -113,26 +113,29 @@ describe.each([
   it.each([
     ["its Authorization header", undefined, "Bearer s3cret"],
     ["a numeric scope value", () => 42, "42"],
-  ])("inspect finds a request by %s, and break --forget-request lets it run again", async (_by, scope, caller) => {
-    let runs = 0;
-    const handler = idempotent((_request: Request) => Response.json(++runs), {
-      store: store(),
-      ...(scope && { scope }),
-    });
-    const key = `"${service.name()}"`;
-    const headers = { authorization: "Bearer s3cret", "idempotency-key": key };
-    const send = async () =>
-      (await handler(new Request("https://shop.test/", { method: "POST", headers }))).json();
-    expect([await send(), await send()]).toEqual([1, 1]);
+  ])(
+    "inspect finds a request by %s, and break --forget-request lets it run again",
+    async (_by, scope, caller) => {
+      let runs = 0;
+      const handler = idempotent((_request: Request) => Response.json(++runs), {
+        store: store(),
+        ...(scope && { scope }),
+      });
+      const key = `"${service.name()}"`;
+      const headers = { authorization: "Bearer s3cret", "idempotency-key": key };
+      const send = async () =>
+        (await handler(new Request("https://shop.test/", { method: "POST", headers }))).json();
+      expect([await send(), await send()]).toEqual([1, 1]);
 
-    const { out } = await run(["inspect", "--request", key, "--result"], `${caller}\n`);
-    expect(out).toMatch(/STATE +remembered[\s\S]*"status":200/);
-    expect(out).not.toContain("s3cret");
-    const forget = ["break", "--reason", "refunded", "--yes", "--forget-request", key];
-    expect(await json(forget, "another caller")).toEqual({ key: null, state: "free" });
-    expect(await json(forget, caller)).toMatchObject({ state: "forgotten" });
-    expect(await send()).toBe(2);
-  });
+      const { out } = await run(["inspect", "--request", key, "--result"], `${caller}\n`);
+      expect(out).toMatch(/STATE +remembered[\s\S]*"status":200/);
+      expect(out).not.toContain("s3cret");
+      const forget = ["break", "--reason", "refunded", "--yes", "--forget-request", key];
+      expect(await json(forget, "another caller")).toEqual({ key: null, state: "free" });
+      expect(await json(forget, caller)).toMatchObject({ state: "forgotten" });
+      expect(await send()).toBe(2);
+    },
+  );
 });
 
 it("break --forget-request finds a request handled by nested idempotent() wrappers", async () => {
@@ -161,11 +164,14 @@ it.each([
   [[...FORGET, "key", "name"], "exactly one"],
   [[...FORGET, "x".repeat(401)], "1 to 400"],
   [["break", "--reason", "why", "--forget", "key"], "Pass --yes"],
-])("inspect and break exit with code 64 for invalid arguments before connecting (case %#)", async (args, message) => {
-  const { child, ended } = cli.start(args);
-  child.stdin?.end();
-  expect(await ended).toMatchObject({ code: 64, err: expect.stringContaining(message) });
-});
+])(
+  "inspect and break exit with code 64 for invalid arguments before connecting (case %#)",
+  async (args, message) => {
+    const { child, ended } = cli.start(args);
+    child.stdin?.end();
+    expect(await ended).toMatchObject({ code: 64, err: expect.stringContaining(message) });
+  },
+);
 
 describe("API key permissions for once() keys", () => {
   async function call(path: string, body?: object, key = KEY) {

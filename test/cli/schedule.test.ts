@@ -131,12 +131,15 @@ onRealEngine("holdfast run with a cron schedule", (fixture) => {
   it.each([
     [["--time-zone", "UTC"], { code: 65, out: "" }],
     [[], { code: 0, out: "ran\n" }],
-  ])("with flags %j, a run that starts an hour early ends with %j and an off-schedule warning", async (flags, ended) => {
-    const job = fixture.name();
-    await start(job, "0 2 * * *", "2026-11-23T02:00:01Z", { TZ: "UTC" }, ...flags);
-    const early = await start(job, "0 2 * * *", "2026-11-24T01:00:01Z", { TZ: "UTC" }, ...flags);
-    expect(early).toMatchObject({ ...ended, err: expect.stringContaining("this run is off schedule") });
-  });
+  ])(
+    "with flags %j, a run that starts an hour early ends with %j and an off-schedule warning",
+    async (flags, ended) => {
+      const job = fixture.name();
+      await start(job, "0 2 * * *", "2026-11-23T02:00:01Z", { TZ: "UTC" }, ...flags);
+      const early = await start(job, "0 2 * * *", "2026-11-24T01:00:01Z", { TZ: "UTC" }, ...flags);
+      expect(early).toMatchObject({ ...ended, err: expect.stringContaining("this run is off schedule") });
+    },
+  );
 
   it("remove-job removes a scheduled job from the job list", async () => {
     const job = fixture.name();

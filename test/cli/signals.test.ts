@@ -107,13 +107,16 @@ onRealEngine("holdfast lock signal handling", (fixture) => {
       await (await fixture.client().locks.acquire(name)).release();
     });
 
-    it.skipIf(process.platform !== "linux")("the command gets SIGTERM even if holdfast is killed just as the command starts", async () => {
-      const work = `trap "echo told; exit" TERM; kill -KILL $PPID; while :; do sleep 0.05; done`;
-      const starts = Array.from({ length: 5 }, () =>
-        cli.start(["lock", fixture.name(), "--", "sh", "-c", work]),
-      );
-      for (const held of starts) await held.says("told");
-    });
+    it.skipIf(process.platform !== "linux")(
+      "the command gets SIGTERM even if holdfast is killed just as the command starts",
+      async () => {
+        const work = `trap "echo told; exit" TERM; kill -KILL $PPID; while :; do sleep 0.05; done`;
+        const starts = Array.from({ length: 5 }, () =>
+          cli.start(["lock", fixture.name(), "--", "sh", "-c", work]),
+        );
+        for (const held of starts) await held.says("told");
+      },
+    );
   });
 
   describe.skipIf(process.platform !== "linux")("when running as PID 1 in a container", () => {
@@ -121,13 +124,23 @@ onRealEngine("holdfast lock signal handling", (fixture) => {
       ["a shell waiting for a child process", "sleep 60 & echo ready; wait; echo next"],
       ["a process that ignores SIGTERM", `(trap "" TERM; sleep 60) & echo ready; sleep 60`],
       ["a stopped process", "echo ready; kill -STOP $$; echo next"],
-      ["an orphaned process that is never reaped", "sleep 60 & echo ready; wait", "--ttl", "1h", "--grace", "30m"],
-    ])("exits and releases the lock on SIGTERM if the command includes %s", async (_what, work = "", ...options) => {
-      const name = fixture.name();
-      const held = cli.start(["lock", name, ...options, "--", "sh", "-c", work], { through: asProcessOne });
-      await held.says("ready");
-      expect(await stop(held)).toEqual({ code: 143, out: "ready\n" });
-      expect((await look(name)).held).toBe(false);
-    });
+      [
+        "an orphaned process that is never reaped",
+        "sleep 60 & echo ready; wait",
+        "--ttl",
+        "1h",
+        "--grace",
+        "30m",
+      ],
+    ])(
+      "exits and releases the lock on SIGTERM if the command includes %s",
+      async (_what, work = "", ...options) => {
+        const name = fixture.name();
+        const held = cli.start(["lock", name, ...options, "--", "sh", "-c", work], { through: asProcessOne });
+        await held.says("ready");
+        expect(await stop(held)).toEqual({ code: 143, out: "ready\n" });
+        expect((await look(name)).held).toBe(false);
+      },
+    );
   });
 });

@@ -79,19 +79,22 @@ onRealEngine("the holdfast CLI in a terminal", (fixture) => {
       "SIGTERM without a terminal",
       (words: readonly string[]) => ["sh", "-c", `echo ours $$; exec "$@"`, "sh", ...words],
     ],
-  ])("after %s, the lock is held until the command's child processes have also exited", async (how, through) => {
-    const name = fixture.name();
-    // The outer shell exits immediately on the signal; the inner one takes longer.
-    const inner = `trap "sleep 0.6; echo tidied; exit" INT TERM; echo ready; while :; do sleep 0.05; done`;
-    const held = cli.start(["lock", name, "--", "sh", "-c", `sh -c '${inner}'; echo next`], { through });
-    await held.says("ready");
-    if (how === "Ctrl-C") held.child.stdin?.write(CTRL_C);
-    else process.kill(Number(/ours (\d+)/.exec(held.out())?.[1]), "SIGTERM");
-    const next = await fixture.client().locks.acquire(name);
-    expect(held.out()).toContain("tidied");
-    await next.release();
-    expect((await held.ended).out).not.toContain("next");
-  });
+  ])(
+    "after %s, the lock is held until the command's child processes have also exited",
+    async (how, through) => {
+      const name = fixture.name();
+      // The outer shell exits immediately on the signal; the inner one takes longer.
+      const inner = `trap "sleep 0.6; echo tidied; exit" INT TERM; echo ready; while :; do sleep 0.05; done`;
+      const held = cli.start(["lock", name, "--", "sh", "-c", `sh -c '${inner}'; echo next`], { through });
+      await held.says("ready");
+      if (how === "Ctrl-C") held.child.stdin?.write(CTRL_C);
+      else process.kill(Number(/ours (\d+)/.exec(held.out())?.[1]), "SIGTERM");
+      const next = await fixture.client().locks.acquire(name);
+      expect(held.out()).toContain("tidied");
+      await next.release();
+      expect((await held.ended).out).not.toContain("next");
+    },
+  );
 
   it("`break` releases only the lease shown in its prompt, not a later holder's lease", async () => {
     const name = fixture.name();

@@ -2,15 +2,18 @@ import { expect, test, vi } from "vitest";
 import type { HistoryBody } from "../../packages/service/protocol/index.ts";
 import { KEY, startService } from "./service.ts";
 
-test.each(["close", "releaseAll"] as const)("%s() doesn't release a lease that was handed over with toJSON()", async (end) => {
-  await using service = await startService();
-  const { client } = service.client();
-  const [sent, kept] = [await client.acquire(service.name()), await client.acquire(service.name())];
-  const adopted = service.client().client.adopt(sent.toJSON());
-  await client[end]();
-  expect((await service.beside.inspect(kept.name)).held).toBe(false);
-  expect(await adopted.extend()).toBeGreaterThan(0);
-});
+test.each(["close", "releaseAll"] as const)(
+  "%s() doesn't release a lease that was handed over with toJSON()",
+  async (end) => {
+    await using service = await startService();
+    const { client } = service.client();
+    const [sent, kept] = [await client.acquire(service.name()), await client.acquire(service.name())];
+    const adopted = service.client().client.adopt(sent.toJSON());
+    await client[end]();
+    expect((await service.beside.inspect(kept.name)).held).toBe(false);
+    expect(await adopted.extend()).toBeGreaterThan(0);
+  },
+);
 
 test("close() releases a lease that the client has adopted", async () => {
   await using service = await startService();

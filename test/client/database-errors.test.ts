@@ -18,24 +18,27 @@ async function post({ url }: RunningService, path: string, body: object): Promis
   return response.json();
 }
 
-test.each(REFUSALS)("the client rejects with refused and the reason $reason for the matching database error", async ({ error, reason }) => {
-  await using service = await startService();
-  // With an API key, the database error occurs earlier, during key lookup.
-  const { key } = (await post(service, "/v1/keys", {
-    label: "test",
-    scopes: ["locks:acquire"],
-  })) as CreatedKey;
-  service.gateway.faults.inject({ action: "status", status: 400, error, times: 100 });
-  for (const token of [KEY, key]) {
-    const name = service.name();
-    const failure = await service
-      .client({ token })
-      .client.tryAcquire(name)
-      .catch((thrown) => thrown);
-    expect([failure.code, failure.reason, failure.lock]).toEqual(["refused", reason, name]);
-  }
-  service.gateway.faults.clear();
-});
+test.each(REFUSALS)(
+  "the client rejects with refused and the reason $reason for the matching database error",
+  async ({ error, reason }) => {
+    await using service = await startService();
+    // With an API key, the database error occurs earlier, during key lookup.
+    const { key } = (await post(service, "/v1/keys", {
+      label: "test",
+      scopes: ["locks:acquire"],
+    })) as CreatedKey;
+    service.gateway.faults.inject({ action: "status", status: 400, error, times: 100 });
+    for (const token of [KEY, key]) {
+      const name = service.name();
+      const failure = await service
+        .client({ token })
+        .client.tryAcquire(name)
+        .catch((thrown) => thrown);
+      expect([failure.code, failure.reason, failure.lock]).toEqual(["refused", reason, name]);
+    }
+    service.gateway.faults.clear();
+  },
+);
 
 test("the convert route returns 409 kind-mismatch for a semaphore lease", async () => {
   await using service = await startService();

@@ -72,11 +72,14 @@ it.each([
   ["internal", "unavailable"],
   ["under-replicated", "unavailable"],
   ["newer-format", "unavailable"],
-] as const)("if the service responds with the error code %s, the outcome of lockedIfPossible is %s", async (code, outcome) => {
-  const fetch = async () => new Problem(code, "Details.").toResponse();
-  const client = createClient({ url: "http://127.0.0.1", token: KEY, fetch, retry: { retries: 0 } });
-  expect(await outcomeOf(client, "name", { answerWithinMs: 1000, waitMs: 0, ttlMs: 1000 })).toBe(outcome);
-});
+] as const)(
+  "if the service responds with the error code %s, the outcome of lockedIfPossible is %s",
+  async (code, outcome) => {
+    const fetch = async () => new Problem(code, "Details.").toResponse();
+    const client = createClient({ url: "http://127.0.0.1", token: KEY, fetch, retry: { retries: 0 } });
+    expect(await outcomeOf(client, "name", { answerWithinMs: 1000, waitMs: 0, ttlMs: 1000 })).toBe(outcome);
+  },
+);
 
 it("lockedIfPossible rejects for a 401, a 403, or a failing getToken", async () => {
   const service = await start();

@@ -50,19 +50,22 @@ const withoutStreams: typeof fetch = async (url, init) =>
 it.each([
   ["a stream", undefined],
   ["polling", withoutStreams],
-])("watchLocks over %s refreshes the token once, then shows newly allowed locks but not forbidden ones", async (_, fetch) => {
-  const { client, names, getToken, lease } = await openPage(fetch);
-  const [created, forbidden] = [service.name(), service.name()];
-  names.push(created);
-  let states: readonly WatchedLock[] = [];
-  const stop = watchLocks(client, [...names, forbidden], (locks) => {
-    states = locks;
-  });
-  const shows = (...expected: string[]) =>
-    vi.waitFor(() => expect(states.map((it) => it.error?.code ?? it.status)).toEqual(expected), 20_000);
-  await shows("held", "free", "unauthorized");
-  await lease.release();
-  await shows("free", "free", "unauthorized");
-  stop();
-  expect(getToken).toHaveBeenCalledTimes(2);
-});
+])(
+  "watchLocks over %s refreshes the token once, then shows newly allowed locks but not forbidden ones",
+  async (_, fetch) => {
+    const { client, names, getToken, lease } = await openPage(fetch);
+    const [created, forbidden] = [service.name(), service.name()];
+    names.push(created);
+    let states: readonly WatchedLock[] = [];
+    const stop = watchLocks(client, [...names, forbidden], (locks) => {
+      states = locks;
+    });
+    const shows = (...expected: string[]) =>
+      vi.waitFor(() => expect(states.map((it) => it.error?.code ?? it.status)).toEqual(expected), 20_000);
+    await shows("held", "free", "unauthorized");
+    await lease.release();
+    await shows("free", "free", "unauthorized");
+    stop();
+    expect(getToken).toHaveBeenCalledTimes(2);
+  },
+);

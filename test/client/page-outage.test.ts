@@ -48,17 +48,20 @@ function openPage(user: string) {
 const shows = (read: () => unknown, expected: object) =>
   vi.waitFor(() => expect(read()).toMatchObject(expected), SOON);
 
-it.each(OUTAGES)("a holder keeps its lock and shows an error during a brief outage (%s)", async (_, outage) => {
-  const page = openPage("ann");
-  const lock = page.mount(service.name(), { ttlMs: 4500, renew: true });
-  await shows(lock, { status: "held" });
-  expect(lock()).not.toHaveProperty("error");
-  page.answerWith(outage);
-  await shows(lock, { status: "held", error: { code: "unavailable" } });
-  page.answerWith();
-  await vi.waitFor(() => expect(lock()).not.toHaveProperty("error"), SOON);
-  expect(lock().status).toBe("held");
-});
+it.each(OUTAGES)(
+  "a holder keeps its lock and shows an error during a brief outage (%s)",
+  async (_, outage) => {
+    const page = openPage("ann");
+    const lock = page.mount(service.name(), { ttlMs: 4500, renew: true });
+    await shows(lock, { status: "held" });
+    expect(lock()).not.toHaveProperty("error");
+    page.answerWith(outage);
+    await shows(lock, { status: "held", error: { code: "unavailable" } });
+    page.answerWith();
+    await vi.waitFor(() => expect(lock()).not.toHaveProperty("error"), SOON);
+    expect(lock().status).toBe("held");
+  },
+);
 
 it.each(OUTAGES.slice(1))("watchers and waiters recover after an outage (%s)", async (_, outage) => {
   const name = service.name();

@@ -24,47 +24,53 @@ const classes: Record<string, Buy> = {
 const delayedFetch: typeof fetch = (input, init) =>
   sleep(systemClock, ROUND_TRIP_MS).then(() => fetch(input, init));
 
-onEveryEngine("concurrent checkouts that lock overlapping sets of items, with default settings", (fixture) => {
-  describe.each(Object.entries(classes))("the replacement for %s", (_, buy) => {
-    // Each letter is an item.
-    it.each([
-      ["the same items", "ab ba ab ba ab ba ab ba ab ba ab ba"],
-      ["one popular item", "am bm cm dm em fm mu mv mw mx my mz"],
-      ["a cycle", "ab bc ca ab bc ca ab bc ca ab bc ca"],
-      ["three of five items", "abc cde ade bce abd bcd ace bde abe acd abc cde"],
-      ["mixed sizes", "a abc bd c acd b ab d bcd cd ad bc"],
-    ])("completes all 12 checkouts with no item held twice, for baskets with %s", async (_shape, baskets) => {
-      const shop = fixture.name();
-      const inUse = new Set<string>();
-      const purchases = baskets.split(" ").map((basket) => {
-        const items = [...basket].map((item) => `${shop}:${item}`);
-        return buy(fixture.client({ fetch: delayedFetch }).locks, items, async () => {
-          expect(items.filter((item) => inUse.has(item))).toEqual([]);
-          for (const item of items) inUse.add(item);
-          await sleep(systemClock, CHECKOUT_MS);
-          for (const item of items) inUse.delete(item);
-        });
-      });
-      const results = await Promise.allSettled(purchases);
-      expect(results).toEqual(Array(12).fill({ status: "fulfilled", value: undefined }));
-    });
+onEveryEngine(
+  "concurrent checkouts that lock overlapping sets of items, with default settings",
+  (fixture) => {
+    describe.each(Object.entries(classes))("the replacement for %s", (_, buy) => {
+      // Each letter is an item.
+      it.each([
+        ["the same items", "ab ba ab ba ab ba ab ba ab ba ab ba"],
+        ["one popular item", "am bm cm dm em fm mu mv mw mx my mz"],
+        ["a cycle", "ab bc ca ab bc ca ab bc ca ab bc ca"],
+        ["three of five items", "abc cde ade bce abd bcd ace bde abe acd abc cde"],
+        ["mixed sizes", "a abc bd c acd b ab d bcd cd ad bc"],
+      ])(
+        "completes all 12 checkouts with no item held twice, for baskets with %s",
+        async (_shape, baskets) => {
+          const shop = fixture.name();
+          const inUse = new Set<string>();
+          const purchases = baskets.split(" ").map((basket) => {
+            const items = [...basket].map((item) => `${shop}:${item}`);
+            return buy(fixture.client({ fetch: delayedFetch }).locks, items, async () => {
+              expect(items.filter((item) => inUse.has(item))).toEqual([]);
+              for (const item of items) inUse.add(item);
+              await sleep(systemClock, CHECKOUT_MS);
+              for (const item of items) inUse.delete(item);
+            });
+          });
+          const results = await Promise.allSettled(purchases);
+          expect(results).toEqual(Array(12).fill({ status: "fulfilled", value: undefined }));
+        },
+      );
 
-    it.each([50, 300])(
-      "acquires two items that other clients keep locking for %i ms at a time",
-      async (holdMs) => {
-        const items = [fixture.name(), fixture.name()];
-        const newClient = () => fixture.client({ fetch: delayedFetch }).locks;
-        let isOpen = true;
-        const regulars = [...items, ...items].map(async (item) => {
-          const locks = newClient();
-          while (isOpen) await buy(locks, [item], () => sleep(systemClock, holdMs));
-        });
-        await sleep(systemClock, CHECKOUT_MS);
-        const [basket] = await Promise.allSettled([buy(newClient(), items, async () => {})]);
-        isOpen = false;
-        await Promise.all(regulars);
-        expect(basket).toEqual({ status: "fulfilled", value: undefined });
-      },
-    );
-  });
-});
+      it.each([50, 300])(
+        "acquires two items that other clients keep locking for %i ms at a time",
+        async (holdMs) => {
+          const items = [fixture.name(), fixture.name()];
+          const newClient = () => fixture.client({ fetch: delayedFetch }).locks;
+          let isOpen = true;
+          const regulars = [...items, ...items].map(async (item) => {
+            const locks = newClient();
+            while (isOpen) await buy(locks, [item], () => sleep(systemClock, holdMs));
+          });
+          await sleep(systemClock, CHECKOUT_MS);
+          const [basket] = await Promise.allSettled([buy(newClient(), items, async () => {})]);
+          isOpen = false;
+          await Promise.all(regulars);
+          expect(basket).toEqual({ status: "fulfilled", value: undefined });
+        },
+      );
+    });
+  },
+);

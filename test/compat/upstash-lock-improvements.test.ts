@@ -143,14 +143,17 @@ it.each([
   ["an ioredis client", { evalsha() {}, pipeline() {}, status: "ready" }],
   ["a mock client", { set() {}, eval() {} }, /memoryStore\(\) from holdfast\/memory/],
   ["a client with a custom requester", new Redis({ request: async () => ({}) as never })],
-])("P12 the constructor throws and suggests an alternative if the redis option is %s", (_, redis, text = /upstashStore\(client\)/) => {
-  expect(() => new Lock({ id: "x", redis: redis as never })).toThrow(
-    expect.objectContaining({
-      code: "invalid-argument",
-      message: expect.stringMatching(text),
-    }),
-  );
-});
+])(
+  "P12 the constructor throws and suggests an alternative if the redis option is %s",
+  (_, redis, text = /upstashStore\(client\)/) => {
+    expect(() => new Lock({ id: "x", redis: redis as never })).toThrow(
+      expect.objectContaining({
+        code: "invalid-argument",
+        message: expect.stringMatching(text),
+      }),
+    );
+  },
+);
 
 it.each([
   { lease: 5 },

@@ -98,16 +98,19 @@ describe("when the database environment variables are missing", () => {
     },
   };
 
-  it.each(Object.entries(modules))("%s doesn't throw during setup, and the first call rejects with the variable's name", async (_, load) => {
-    const fetch = vi.fn();
-    vi.stubGlobal("fetch", fetch);
-    const firstCall = load();
-    await expect(firstCall()).rejects.toMatchObject({
-      code: "invalid-argument",
-      message: expect.stringMatching(/UPSTASH_REDIS_REST_URL.*holdfast-gateway/),
-    });
-    expect(fetch).not.toHaveBeenCalled();
-  });
+  it.each(Object.entries(modules))(
+    "%s doesn't throw during setup, and the first call rejects with the variable's name",
+    async (_, load) => {
+      const fetch = vi.fn();
+      vi.stubGlobal("fetch", fetch);
+      const firstCall = load();
+      await expect(firstCall()).rejects.toMatchObject({
+        code: "invalid-argument",
+        message: expect.stringMatching(/UPSTASH_REDIS_REST_URL.*holdfast-gateway/),
+      });
+      expect(fetch).not.toHaveBeenCalled();
+    },
+  );
 
   it.each<[string, () => unknown, RegExp]>([
     ["Vercel", () => setVariables({ VERCEL: "1", AWS_LAMBDA_FUNCTION_NAME: "f" }), /Storage tab/],

@@ -66,7 +66,10 @@ onEveryEngine("configuration from environment variables", (f) => {
       }),
     ],
     ["with a leading byte-order mark", () => ({ "\u{feff}HOLDFAST_NAMESPACE": "shop", ...database() })],
-    ["with Vercel's KV_REST_API names", (url) => ({ KV_REST_API_URL: url, KV_REST_API_TOKEN: TOKEN, HOLDFAST_NAMESPACE: "shop" })],
+    [
+      "with Vercel's KV_REST_API names",
+      (url) => ({ KV_REST_API_URL: url, KV_REST_API_TOKEN: TOKEN, HOLDFAST_NAMESPACE: "shop" }),
+    ],
     [
       "with prefixed KV_REST_API names",
       (url) => ({ SHOP_KV_REST_API_URL: url, SHOP_KV_REST_API_TOKEN: TOKEN, HOLDFAST_NAMESPACE: "shop" }),
@@ -203,7 +206,11 @@ describe("errors for misconfigured environment variables", () => {
       { PROD_UPSTASH_REDIS_REST_URL: "https://a.example" },
       /PROD_UPSTASH_REDIS_REST_URL, pass restStore/,
     ],
-    ["only a TCP REDIS_URL is set", { REDIS_URL: "redis://:s3cret@a.example" }, /REDIS_URL, pass ioredisStore/],
+    [
+      "only a TCP REDIS_URL is set",
+      { REDIS_URL: "redis://:s3cret@a.example" },
+      /REDIS_URL, pass ioredisStore/,
+    ],
     [
       "HOLDFAST_REDIS_URL and KV_REST_API_URL have different hosts",
       {
@@ -233,7 +240,11 @@ describe("errors for misconfigured environment variables", () => {
       },
       /HOLDFAST_REDIS_URL and UPSTASH_REDIS_URL point to different hosts/,
     ],
-    ["only the lock service's HOLDFAST_URL is set", { HOLDFAST_URL: "https://a.example" }, /HOLDFAST_URL, call createClient/],
+    [
+      "only the lock service's HOLDFAST_URL is set",
+      { HOLDFAST_URL: "https://a.example" },
+      /HOLDFAST_URL, call createClient/,
+    ],
     [
       "the REST URL variable contains an Upstash TCP URL",
       rest("rediss://default:s3cret@eu1-owl.upstash.io:6379"),
@@ -244,7 +255,11 @@ describe("errors for misconfigured environment variables", () => {
       rest("rediss://:s3cret@a.example"),
       /Set UPSTASH_REDIS_REST_URL to the database's REST URL\. .*ioredisStore.* from holdfast\/redis/,
     ],
-    ["the namespace is invalid", { HOLDFAST_NAMESPACE: "feature/cart" }, /HOLDFAST_NAMESPACE must be 1 to 64/],
+    [
+      "the namespace is invalid",
+      { HOLDFAST_NAMESPACE: "feature/cart" },
+      /HOLDFAST_NAMESPACE must be 1 to 64/,
+    ],
   ])("name the variable without leaking secrets if %s", async (_, env, message) => {
     const error = await call(env).catch((thrown: Error) => thrown);
     expect(error).toMatchObject({ code: "invalid-argument", message: expect.stringMatching(message) });

@@ -32,10 +32,13 @@ onEveryEngine("round trips", (fixture) => {
     it.each([
       ["await", 2],
       ["background", 1],
-    ] as const)("request() on a free lock with release: %s takes %i round trip(s)", async (release, expected) => {
-      const cost = await measure(1, ({ locks }, name) => locks.request(name, { release }, () => {}));
-      expect(cost).toEqual({ roundTrips: expect.closeTo(expected, 1), requests: 2 });
-    });
+    ] as const)(
+      "request() on a free lock with release: %s takes %i round trip(s)",
+      async (release, expected) => {
+        const cost = await measure(1, ({ locks }, name) => locks.request(name, { release }, () => {}));
+        expect(cost).toEqual({ roundTrips: expect.closeTo(expected, 1), requests: 2 });
+      },
+    );
 
     it("update() takes 2 round trips", async () => {
       const cost = await measure(1, ({ locks }, key) => locks.update(key, increment));
@@ -49,11 +52,14 @@ onEveryEngine("round trips", (fixture) => {
       expect(cost).toEqual({ roundTrips: expect.closeTo(1, 1), requests: 2 });
     });
 
-    it.each([30_000, 1000])("20 concurrent updates average at most 2.3 round trips each (ttlMs: %i)", async (ttlMs) => {
-      const cost = await measure(20, ({ locks }, key) => locks.update(key, increment, { ttlMs }));
-      expect(cost.roundTrips).toBeLessThanOrEqual(2.3);
-      expect(cost.requests).toBeLessThanOrEqual(4.5);
-    });
+    it.each([30_000, 1000])(
+      "20 concurrent updates average at most 2.3 round trips each (ttlMs: %i)",
+      async (ttlMs) => {
+        const cost = await measure(20, ({ locks }, key) => locks.update(key, increment, { ttlMs }));
+        expect(cost.roundTrips).toBeLessThanOrEqual(2.3);
+        expect(cost.requests).toBeLessThanOrEqual(4.5);
+      },
+    );
 
     it.each([
       [30_000, 2.3, 4.1],

@@ -31,9 +31,12 @@ async function commandsOfRun(
 }
 
 describe("cron.run with combined lock and job commands", () => {
-  it.each(["skip", "queue", "allow"] as const)("sends only acquire-and-begin-job and finish-and-release-job with overlap: %s", async (overlap) => {
-    expect(await commandsOfRun(memoryStore(), { overlap })).toEqual(CARRIED);
-  });
+  it.each(["skip", "queue", "allow"] as const)(
+    "sends only acquire-and-begin-job and finish-and-release-job with overlap: %s",
+    async (overlap) => {
+      expect(await commandsOfRun(memoryStore(), { overlap })).toEqual(CARRIED);
+    },
+  );
 
   it("combines commands on Redis Cluster, except with overlap: allow, whose lock is in another slot", async () => {
     const cluster = () => ({ ...memoryStore(), slotOf: () => 0 });

@@ -26,15 +26,18 @@ onEveryEngine("concurrent and duplicate cron deliveries", (f) => {
   describe("with overlap: queue and lockAtLeastForMs", () => {
     const terms = { overlap: "queue", whenRunning: "wait", lockAtLeastForMs: 1000 } as const;
 
-    it.each([0, 1500])("runs one of two deliveries that arrive 300 ms apart with different IDs, if the job takes %i ms", async (ms) => {
-      const job = f.name();
-      const fn = vi.fn(() => pause(ms));
-      const deliver = (laterMs: number) =>
-        pause(laterMs).then(() => run({ job, occurrence: `tick+${laterMs}`, ...terms }, fn));
-      const outcomes = await Promise.all([0, 300].map(deliver));
-      expect(outcomes).toMatchObject([{ outcome: "ran" }, { why: "too-soon" }]);
-      expect(fn).toHaveBeenCalledOnce();
-    });
+    it.each([0, 1500])(
+      "runs one of two deliveries that arrive 300 ms apart with different IDs, if the job takes %i ms",
+      async (ms) => {
+        const job = f.name();
+        const fn = vi.fn(() => pause(ms));
+        const deliver = (laterMs: number) =>
+          pause(laterMs).then(() => run({ job, occurrence: `tick+${laterMs}`, ...terms }, fn));
+        const outcomes = await Promise.all([0, 300].map(deliver));
+        expect(outcomes).toMatchObject([{ outcome: "ran" }, { why: "too-soon" }]);
+        expect(fn).toHaveBeenCalledOnce();
+      },
+    );
 
     it("runs one delivery per lockAtLeastForMs interval when deliveries queue behind a long run", async () => {
       const job = f.name();

@@ -13,17 +13,20 @@ onEveryEngine("cron.run under faults", (f) => {
     ["a lost request", { action: "drop-request" }],
     ["a duplicated request", { action: "duplicate" }],
     ["an error status after the command ran", { action: "status", afterExecuting: true }],
-  ] as const)("P3 runs the job once and records one success despite %s on both begin and finish", async (_, fault) => {
-    const job = f.name();
-    const { cron, network } = cronClient(f);
-    for (const when of [BEGIN, FINISH]) network.fail({ ...fault, when });
-    const fn = vi.fn(() => "done");
-    const ran = { outcome: "ran", attempt: 1, recorded: true };
-    expect(await cron.run({ job, occurrence }, fn)).toMatchObject(ran);
-    expect(await cron.history(job)).toMatchObject([{ state: "succeeded", attempt: 1 }]);
-    expect(await cron.run({ job, occurrence }, fn)).toMatchObject({ why: "succeeded", result: "done" });
-    expect(fn).toHaveBeenCalledOnce();
-  });
+  ] as const)(
+    "P3 runs the job once and records one success despite %s on both begin and finish",
+    async (_, fault) => {
+      const job = f.name();
+      const { cron, network } = cronClient(f);
+      for (const when of [BEGIN, FINISH]) network.fail({ ...fault, when });
+      const fn = vi.fn(() => "done");
+      const ran = { outcome: "ran", attempt: 1, recorded: true };
+      expect(await cron.run({ job, occurrence }, fn)).toMatchObject(ran);
+      expect(await cron.history(job)).toMatchObject([{ state: "succeeded", attempt: 1 }]);
+      expect(await cron.run({ job, occurrence }, fn)).toMatchObject({ why: "succeeded", result: "done" });
+      expect(fn).toHaveBeenCalledOnce();
+    },
+  );
 
   it.each([
     ["reply", 1, { action: "status", afterExecuting: true }],

@@ -157,17 +157,14 @@ onEveryEngine("retention of a job's records", (f) => {
     ["* * 1", 34, "a weekly job"],
     ["* * *", 7, "a daily job"],
     ["1 1 *", 366, "a yearly job"],
-  ])(
-    "keeps the records of schedule '0 <hour> %s' for at least %i days (%s)",
-    async (dates, days) => {
-      const schedule = `0 ${distantHour()} ${dates}`;
-      const job = f.name();
-      const { cron } = cronClient(f);
-      const { occurrence } = await cron.run({ job, schedule }, () => 1);
-      for (const key of [`at:${occurrence}`, "job", "order", "runs"]) {
-        const ms = Number(await f.gateway.command("PTTL", `holdfast:{cron:${job}}:${key}`));
-        expect(ms / DAY_MS, key).toBeGreaterThan(days - 0.01);
-      }
-    },
-  );
+  ])("keeps the records of schedule '0 <hour> %s' for at least %i days (%s)", async (dates, days) => {
+    const schedule = `0 ${distantHour()} ${dates}`;
+    const job = f.name();
+    const { cron } = cronClient(f);
+    const { occurrence } = await cron.run({ job, schedule }, () => 1);
+    for (const key of [`at:${occurrence}`, "job", "order", "runs"]) {
+      const ms = Number(await f.gateway.command("PTTL", `holdfast:{cron:${job}}:${key}`));
+      expect(ms / DAY_MS, key).toBeGreaterThan(days - 0.01);
+    }
+  });
 });

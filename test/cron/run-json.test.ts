@@ -15,12 +15,15 @@ it.each<[string, (work: Work) => Promise<unknown>]>([
   ["cron.run", (work) => createCron({ store: memoryStore() }).run({ job: "job", occurrence: "1" }, work)],
   ["vercelCron", deliverOnVercel],
   ["once", (work) => createOnce({ store: memoryStore() })("key", work)],
-])("the run object that %s passes to its callback serializes to JSON without the owner token", async (_, start) => {
-  let [line, owner] = ["", ""];
-  await start((run) => {
-    line = JSON.stringify({ ...run, message: "began" });
-    owner = run.lease.owner;
-  });
-  expect(JSON.parse(line)).toMatchObject({ message: "began", attempt: 1 });
-  expect(line).not.toContain(owner);
-});
+])(
+  "the run object that %s passes to its callback serializes to JSON without the owner token",
+  async (_, start) => {
+    let [line, owner] = ["", ""];
+    await start((run) => {
+      line = JSON.stringify({ ...run, message: "began" });
+      owner = run.lease.owner;
+    });
+    expect(JSON.parse(line)).toMatchObject({ message: "began", attempt: 1 });
+    expect(line).not.toContain(owner);
+  },
+);

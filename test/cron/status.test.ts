@@ -156,15 +156,18 @@ onEveryEngine("the status of a job", (f) => {
   it.each([
     ["has stopped", 3, { state: "missed", overdueSince: expect.any(Date) }],
     ["is on time", 0, { state: "succeeded", overdueSince: null }],
-  ])("is unaffected by backfilling many earlier occurrences if the scheduler %s", async (_, hoursAgo, expected) => {
-    const options = { job: f.name(), schedule: HOURLY };
-    const { cron } = cronClient(f);
-    await cron.run({ ...options, occurrence: hour(hoursAgo) }, () => 1);
-    for (let ago = 20; ago > 5; ago--) await cron.run({ ...options, occurrence: hour(ago) }, () => 1);
-    const history = await historyOf(options.job);
-    const now = hour(0).getTime() + HOUR_MS - 1;
-    expect(jobStatus({ ...history, job: options.job, missedAfterMs: 1000, now })).toMatchObject(expected);
-  });
+  ])(
+    "is unaffected by backfilling many earlier occurrences if the scheduler %s",
+    async (_, hoursAgo, expected) => {
+      const options = { job: f.name(), schedule: HOURLY };
+      const { cron } = cronClient(f);
+      await cron.run({ ...options, occurrence: hour(hoursAgo) }, () => 1);
+      for (let ago = 20; ago > 5; ago--) await cron.run({ ...options, occurrence: hour(ago) }, () => 1);
+      const history = await historyOf(options.job);
+      const now = hour(0).getTime() + HOUR_MS - 1;
+      expect(jobStatus({ ...history, job: options.job, missedAfterMs: 1000, now })).toMatchObject(expected);
+    },
+  );
 
   it("keeps missedAfterMs until a run passes another value", async () => {
     const job = f.name();

@@ -19,8 +19,10 @@ onRealEngine("error messages for common beginner mistakes", (f) => {
   const mistakes: Record<string, () => unknown> = {
     "missing environment variables": () => createLocks({ env: {} }).acquire("x"),
     "an undefined URL": () => take({ url: undefined }),
-    "a rediss:// URL instead of the REST URL": () => take({ url: "rediss://default:secret@example.upstash.io:6379" }),
-    "an Upstash console URL instead of the REST URL": () => take({ url: "https://console.upstash.com/redis/1234" }),
+    "a rediss:// URL instead of the REST URL": () =>
+      take({ url: "rediss://default:secret@example.upstash.io:6379" }),
+    "an Upstash console URL instead of the REST URL": () =>
+      take({ url: "https://console.upstash.com/redis/1234" }),
     "a REST URL with an extra path": () => take({ url: `${f.gateway.url}/redis/1234` }),
     "a token in quotes": () => take({ token: `"${TOKEN}"` }),
     "a token for a different database": () => take({ token: "of-another-database" }),

@@ -257,18 +257,21 @@ onRealEngine("the chat guide's sample", (f) => {
       expect(chat.saved()).toEqual(["one", "Hello from afar"]);
     });
 
-    it.each(["open", "reloaded"])("stops only the current run on a stop request if the browser tab is %s", async (tab) => {
-      const chat = openChat();
-      expect((await chat.post()).status).toBe(204);
-      const { model, ended, leave } = await chat.send("one");
-      if (tab === "reloaded") leave();
-      await chat.post();
-      if (tab === "reloaded") await chat.becomesFree();
-      else expect(await ended).toContain('"type":"abort"');
-      await (await chat.send("two")).finish();
-      expect(model.destroyed).toBe(true);
-      expect(chat.saved()).toEqual(["one", "Hello", "two", "Hello there"]);
-    });
+    it.each(["open", "reloaded"])(
+      "stops only the current run on a stop request if the browser tab is %s",
+      async (tab) => {
+        const chat = openChat();
+        expect((await chat.post()).status).toBe(204);
+        const { model, ended, leave } = await chat.send("one");
+        if (tab === "reloaded") leave();
+        await chat.post();
+        if (tab === "reloaded") await chat.becomesFree();
+        else expect(await ended).toContain('"type":"abort"');
+        await (await chat.send("two")).finish();
+        expect(model.destroyed).toBe(true);
+        expect(chat.saved()).toEqual(["one", "Hello", "two", "Hello there"]);
+      },
+    );
 
     it("stops a run that lost its lease without overwriting the next run's messages", async () => {
       const chat = openChat();

@@ -65,13 +65,16 @@ it.each([
   ["returns a 400", () => new Response(null, { status: 400 })],
   ["returns a 500", () => new Response(null, { status: 500 })],
   ["throws", () => expect.unreachable()],
-])("the double-click sample says it couldn't confirm the order and keeps the form visible if the handler %s", async (_, failure) => {
-  const { form, output, fire } = openPage(failure);
-  for (const _click of [1, 2]) {
-    await fire("submit");
-    expect([output.textContent, form.hidden]).toEqual([expect.stringContaining("couldn't confirm"), false]);
-  }
-});
+])(
+  "the double-click sample says it couldn't confirm the order and keeps the form visible if the handler %s",
+  async (_, failure) => {
+    const { form, output, fire } = openPage(failure);
+    for (const _click of [1, 2]) {
+      await fire("submit");
+      expect([output.textContent, form.hidden]).toEqual([expect.stringContaining("couldn't confirm"), false]);
+    }
+  },
+);
 
 it("the double-click sample suggests a retry after a network error or while the first click is in progress", async () => {
   const { state, output, fire } = openPage();

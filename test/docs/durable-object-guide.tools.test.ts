@@ -26,24 +26,27 @@ describe("the Durable Object guide", { timeout: 120_000 }, () => {
     ["exports", "wrangler.jsonc", shown("wrangler.jsonc")],
     ["exports", "wrangler.toml", OWN_TOML + shown("holdfast.toml")],
     ["migrations", "wrangler.jsonc", withMigration],
-  ])("the cron job and the webhook each run once if the class is declared with %s in %s", async (_, file, configuration) => {
-    const project = await createProject({ ...filesOf("src/index.ts"), [file]: configuration });
-    const { host, log } = await startWranglerDev(project);
+  ])(
+    "the cron job and the webhook each run once if the class is declared with %s in %s",
+    async (_, file, configuration) => {
+      const project = await createProject({ ...filesOf("src/index.ts"), [file]: configuration });
+      const { host, log } = await startWranglerDev(project);
 
-    const commands = shown("deliver.sh").replaceAll("localhost:8787", host);
-    const deliver = async () => (await execute("sh", ["-ec", commands])).stdout;
-    expect([await deliver(), await deliver()]).toEqual(["okReceived.", "okReceived."]);
+      const commands = shown("deliver.sh").replaceAll("localhost:8787", host);
+      const deliver = async () => (await execute("sh", ["-ec", commands])).stdout;
+      expect([await deliver(), await deliver()]).toEqual(["okReceived.", "okReceived."]);
 
-    // The log is ordered, so it's complete once a later event appears.
-    await fetch(`http://${host}`, { method: "POST", body: '{"id":"last"}' });
-    await vi.waitFor(() => expect(log()).toContain('{"id":"last"}'), PATIENCE);
-    expect(log().match(/sending the report|handling \S+|it has already succeeded/g)).toEqual([
-      "sending the report",
-      'handling {"id":"evt_1"}',
-      "it has already succeeded",
-      'handling {"id":"last"}',
-    ]);
-  });
+      // The log is ordered, so it's complete once a later event appears.
+      await fetch(`http://${host}`, { method: "POST", body: '{"id":"last"}' });
+      await vi.waitFor(() => expect(log()).toContain('{"id":"last"}'), PATIENCE);
+      expect(log().match(/sending the report|handling \S+|it has already succeeded/g)).toEqual([
+        "sending the report",
+        'handling {"id":"evt_1"}',
+        "it has already succeeded",
+        'handling {"id":"last"}',
+      ]);
+    },
+  );
 
   it("the admin route requires the secret, and inspects and repairs locks, jobs, and once() keys", async () => {
     // Sets up a stuck lock, a key that runs until the route is asked to forget it, and a failing key.

@@ -48,9 +48,12 @@ describe("code snippets in the docs", { timeout: 60_000 }, () => {
       },
     );
 
-    it.each(snippets)("the snippet at line $line ($language) runs and prints any documented output", async (snippet) => {
-      expect(await reader.run(snippet, folder)).toContain(snippet.note);
-    });
+    it.each(snippets)(
+      "the snippet at line $line ($language) runs and prints any documented output",
+      async (snippet) => {
+        expect(await reader.run(snippet, folder)).toContain(snippet.note);
+      },
+    );
 
     const apps = new Set([...files.keys()].map((path) => path.split("/")[0]));
     it.each(Object.entries(RUNNERS).filter(([name]) => apps.has(name)))(

@@ -51,16 +51,19 @@ onEveryEngine("the guides' update and transaction samples", (f) => {
     }
   });
 
-  it.each([19.5, -10, 0, Number.NaN])("reject the amount %d because it isn't a positive integer", async (cents) => {
-    const transfer = await load("transactions", "transfer");
-    const credit = await load("transactions", "credit");
-    const withdraw = await load("update", "withdraw");
-    await f.gateway.command("MSET", "funds:ada", 100, "funds:bob", 100);
-    await expect(withdraw("ada", cents)).rejects.toThrow("positive integer");
-    await expect(transfer("ada", "bob", cents)).rejects.toThrow("positive integer");
-    await expect(credit("ada", f.name(), cents)).rejects.toThrow("positive integer");
-    expect(await f.gateway.command("MGET", "funds:ada", "funds:bob")).toEqual(["100", "100"]);
-  });
+  it.each([19.5, -10, 0, Number.NaN])(
+    "reject the amount %d because it isn't a positive integer",
+    async (cents) => {
+      const transfer = await load("transactions", "transfer");
+      const credit = await load("transactions", "credit");
+      const withdraw = await load("update", "withdraw");
+      await f.gateway.command("MSET", "funds:ada", 100, "funds:bob", 100);
+      await expect(withdraw("ada", cents)).rejects.toThrow("positive integer");
+      await expect(transfer("ada", "bob", cents)).rejects.toThrow("positive integer");
+      await expect(credit("ada", f.name(), cents)).rejects.toThrow("positive integer");
+      expect(await f.gateway.command("MGET", "funds:ada", "funds:bob")).toEqual(["100", "100"]);
+    },
+  );
 
   it.each([
     ["update", "addToCart", [undefined, "book"]],

@@ -27,7 +27,12 @@ it.each<[string, unknown, unknown, RegExp]>([
   ["store: undefined", "key", { forMs, store: undefined }, /isFirst needs a store/],
   ["store and env together", "key", { forMs, store, env: {} }, /"store" or "env", not both/],
   ["an env without database credentials", "key", { forMs, env: {} }, /UPSTASH_REDIS_REST_URL/],
-  ["a quorum store", "key", { forMs, store: quorumStore([1, 2, 3].map(nodeAt)) }, /Use a single-database store/],
+  [
+    "a quorum store",
+    "key",
+    { forMs, store: quorumStore([1, 2, 3].map(nodeAt)) },
+    /Use a single-database store/,
+  ],
 ])("isFirst rejects %s without sending a request", async (_, key, options, message) => {
   await expect(isFirst(key as string, options as IsFirstOptions)).rejects.toMatchObject({
     code: "invalid-argument",

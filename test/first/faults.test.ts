@@ -19,7 +19,11 @@ const OUTAGES: readonly [string, FetchFault, object][] = [
   ["the connection fails", { action: "drop-request" }, { code: "unavailable" }],
   ["the store never replies", { action: "hang" }, { code: "unavailable" }],
   ["the store returns HTTP 503", { action: "status" }, { code: "unavailable" }],
-  ["the reply has an unexpected type", { action: "garbage", body: () => '{"result":null}' }, { code: "unavailable" }],
+  [
+    "the reply has an unexpected type",
+    { action: "garbage", body: () => '{"result":null}' },
+    { code: "unavailable" },
+  ],
   [
     "the request quota is exhausted",
     { action: "status", status: 400, error: "ERR max requests limit exceeded. Limit: 500000" },

@@ -92,20 +92,23 @@ onEveryEngine("when fetch hangs after the lock is acquired", (fixture) => {
     },
   };
 
-  it.each(Object.entries(ways))("%s returns the result within a second of the work finishing", async (_, run) => {
-    const { clock, locks, fallSilent } = await held();
-    const began = vi.fn();
-    const requesting = run(locks, fixture.name(), async () => {
-      fallSilent();
-      began();
-      return 42;
-    });
-    await vi.waitFor(() => expect(began).toHaveBeenCalled());
-    const { settled, tookMs } = await outcome(clock, requesting);
-    expect(settled).toMatchObject({ value: 42 });
-    expect(tookMs).toBeLessThan(1000);
-    await expectNoTimers(clock);
-  });
+  it.each(Object.entries(ways))(
+    "%s returns the result within a second of the work finishing",
+    async (_, run) => {
+      const { clock, locks, fallSilent } = await held();
+      const began = vi.fn();
+      const requesting = run(locks, fixture.name(), async () => {
+        fallSilent();
+        began();
+        return 42;
+      });
+      await vi.waitFor(() => expect(began).toHaveBeenCalled());
+      const { settled, tookMs } = await outcome(clock, requesting);
+      expect(settled).toMatchObject({ value: 42 });
+      expect(tookMs).toBeLessThan(1000);
+      await expectNoTimers(clock);
+    },
+  );
 
   const webLocks: typeof ways = {
     "a Web Locks request": (locks, name, work) => createLockManager(locks).request(name, work),

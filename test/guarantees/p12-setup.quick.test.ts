@@ -31,7 +31,11 @@ describe("P12 createLocks option validation", () => {
     ["a namespace with a space", { store, namespace: "my app" }, /namespace .* A-Z a-z 0-9/],
     ["a default out of range", { store, defaults: { ttlMs: 0 } }, /ttlMs .* 10 to 86400000/],
     ["a misspelled key in defaults", { store, defaults: { ttl: 1000 } }, /unknown default "ttl".*ttlMs/],
-    ["metadata in defaults, which can only be set per call", { store, defaults: { metadata: 1 } }, /unknown default "metadata"/],
+    [
+      "metadata in defaults, which can only be set per call",
+      { store, defaults: { metadata: 1 } },
+      /unknown default "metadata"/,
+    ],
     ["defaults that are not an object", { store, defaults: 30_000 }, /defaults must be an object/],
     [
       "conflicting defaults",
@@ -57,9 +61,17 @@ describe("P12 restStore option validation", () => {
   const bad: [what: string, options: unknown, text: RegExp][] = [
     ["a url that is not a string", { ...rest, url: 6379 }, /url must be a string/],
     ["env combined with url and token", { ...rest, env: {} }, /don't combine env with url or token/],
-    ["an unencrypted http:// Upstash URL", { ...rest, url: "HTTP://EU1-db.Upstash.io:80/" }, /https:.*unencrypted/],
+    [
+      "an unencrypted http:// Upstash URL",
+      { ...rest, url: "HTTP://EU1-db.Upstash.io:80/" },
+      /https:.*unencrypted/,
+    ],
     ["a host without a protocol", { ...rest, url: "example.upstash.io" }, /url .*https:/],
-    ["a rediss:// URL instead of the REST URL", { ...rest, url: "rediss://example.upstash.io:6379" }, /to https:\/\/example.upstash.io,/],
+    [
+      "a rediss:// URL instead of the REST URL",
+      { ...rest, url: "rediss://example.upstash.io:6379" },
+      /to https:\/\/example.upstash.io,/,
+    ],
     ["a url in quotes", { ...rest, url: '"https://example.upstash.io"' }, /url .*quotes/],
     [
       "the URL of an Upstash console page",
@@ -74,8 +86,16 @@ describe("P12 restStore option validation", () => {
     ["a token with a Bearer prefix", { ...rest, token: "Bearer token" }, /token/],
     ["a token with a line break inside", { ...rest, token: "to\nken" }, /token must be the value alone/],
     ["a token in quotes", { ...rest, token: '"token"' }, /token .*quotes/],
-    ["a token prefixed with its environment variable name", { ...rest, token: "UPSTASH_REDIS_REST_TOKEN=token" }, /token .*name/],
-    ["a timeoutMs above the maximum timer delay", { ...rest, timeoutMs: 2_147_483_648 }, /timeoutMs .*2147483647/],
+    [
+      "a token prefixed with its environment variable name",
+      { ...rest, token: "UPSTASH_REDIS_REST_TOKEN=token" },
+      /token .*name/,
+    ],
+    [
+      "a timeoutMs above the maximum timer delay",
+      { ...rest, timeoutMs: 2_147_483_648 },
+      /timeoutMs .*2147483647/,
+    ],
     ["a misspelled retry option", { ...rest, retry: { retry: 5 } }, /"retry".*retries/],
     ["a fetch that is not a function", { ...rest, fetch: {} }, /fetch must be a function/],
     ["a misspelled option", { ...rest, timeout: 5000 }, /"timeout".*timeoutMs/],
@@ -124,14 +144,23 @@ const calls: [string, (client: never) => unknown][] = [
 ];
 
 describe.each(clients)("P12 passing a raw %s client to the wrong function", (_, makeClient, right) => {
-  it.each(calls.filter(([name]) => !right.startsWith(name)))("%s throws an error that names the correct store adapter", (_, call) => {
-    expect(() => call(makeClient() as never)).toThrow(
-      expect.objectContaining({ code: "invalid-argument", message: expect.stringContaining(`use ${right}`) }),
-    );
-  });
+  it.each(calls.filter(([name]) => !right.startsWith(name)))(
+    "%s throws an error that names the correct store adapter",
+    (_, call) => {
+      expect(() => call(makeClient() as never)).toThrow(
+        expect.objectContaining({
+          code: "invalid-argument",
+          message: expect.stringContaining(`use ${right}`),
+        }),
+      );
+    },
+  );
 });
 
-it.each(calls)("P12 %s throws an error that suggests memoryStore() if given a mock Redis client", (_, call) => {
-  const fake = { set: async () => "OK", eval: async () => 1 };
-  expectThrownMistake(() => call(fake as never), /memoryStore\(\) from holdfast\/memory/);
-});
+it.each(calls)(
+  "P12 %s throws an error that suggests memoryStore() if given a mock Redis client",
+  (_, call) => {
+    const fake = { set: async () => "OK", eval: async () => 1 };
+    expectThrownMistake(() => call(fake as never), /memoryStore\(\) from holdfast\/memory/);
+  },
+);

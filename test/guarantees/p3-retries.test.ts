@@ -38,7 +38,12 @@ const troubles: Record<string, FetchFault & { reason: string }> = {
   "a timeout before the server executes it": { action: "hang", reason: "timeout" },
   "a timeout after the server has executed it": { action: "hang", afterExecuting: true, reason: "timeout" },
   "a 503 response": { action: "status", status: 503, reason: "status" },
-  "a 502 response to an executed request": { action: "status", status: 502, afterExecuting: true, reason: "status" },
+  "a 502 response to an executed request": {
+    action: "status",
+    status: 502,
+    afterExecuting: true,
+    reason: "status",
+  },
   "a 429 response": { action: "status", status: 429, reason: "status" },
 };
 
@@ -47,21 +52,24 @@ onEveryEngine("P3 retries", (fixture) => {
     Object.keys(troubles).map((trouble) => ({ verb, trouble })),
   );
 
-  it.each(cases)("P3 $verb resends the same request and succeeds after $trouble", async ({ verb, trouble }) => {
-    const name = fixture.name();
-    const { reason, ...fault } = troubles[trouble] as FetchFault & { reason: string };
-    // Only hangs get a short timeout, because responses can be slow on a busy machine.
-    const timeoutMs = fault.action === "hang" ? 300 : 2000;
-    const { locks, events, network } = await fixture.warmClient({ timeoutMs });
-    const [call, outcome] = (await verbs[verb]?.(locks, name)) ?? [];
-    network.clear();
-    network.fail(fault);
-    expect(await call?.()).toEqual(outcome);
+  it.each(cases)(
+    "P3 $verb resends the same request and succeeds after $trouble",
+    async ({ verb, trouble }) => {
+      const name = fixture.name();
+      const { reason, ...fault } = troubles[trouble] as FetchFault & { reason: string };
+      // Only hangs get a short timeout, because responses can be slow on a busy machine.
+      const timeoutMs = fault.action === "hang" ? 300 : 2000;
+      const { locks, events, network } = await fixture.warmClient({ timeoutMs });
+      const [call, outcome] = (await verbs[verb]?.(locks, name)) ?? [];
+      network.clear();
+      network.fail(fault);
+      expect(await call?.()).toEqual(outcome);
 
-    const [first, second, ...more] = network.requests;
-    expect(second?.body).toBe(first?.body);
-    expect(more).toEqual([]);
-    const told = events.filter(({ type }) => type === "retried" || type === "unknown");
-    expect(told).toMatchObject([{ type: "retried", names: [name], attempt: 1, reason }]);
-  });
+      const [first, second, ...more] = network.requests;
+      expect(second?.body).toBe(first?.body);
+      expect(more).toEqual([]);
+      const told = events.filter(({ type }) => type === "retried" || type === "unknown");
+      expect(told).toMatchObject([{ type: "retried", names: [name], attempt: 1, reason }]);
+    },
+  );
 });

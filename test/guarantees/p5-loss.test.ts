@@ -28,24 +28,27 @@ onEveryEngine("P5 reporting a lost lease", (fixture) => {
     ["renewal off", false],
     ["renewal on", true],
     ["renewal on, with maxHoldMs", { maxHoldMs: 60_000 }],
-  ])("P5 lease.signal aborts before the lease expires on the server if the server stops responding (%s)", async (_, renew) => {
-    const name = fixture.name();
-    const { locks, events, network } = await fixture.warmClient();
-    const lease = await locks.acquire(name, { ttlMs: 1000, renew });
-    network.fail({ action: "hang", times: ALWAYS });
-    const order = new Order();
-    // The fencing token is the server's acquisition time, and the server shares the test's clock.
-    const expiry = order.after(lease.fence / 1000 + 1000 - Date.now(), "true expiry");
-    const lost = loss(lease).then((reason) => {
-      order.note("told");
-      return reason;
-    });
-    await Promise.all([lost, expiry]);
-    expect(order.happened).toEqual(["told", "true expiry"]);
-    expect(await lost).toMatchObject({ code: "lost", lock: name, fence: lease.fence, reason: "expired" });
-    expect(lease.remainingMs()).toBe(0);
-    expect(events.filter(({ type }) => type === "lost")).toHaveLength(1);
-  });
+  ])(
+    "P5 lease.signal aborts before the lease expires on the server if the server stops responding (%s)",
+    async (_, renew) => {
+      const name = fixture.name();
+      const { locks, events, network } = await fixture.warmClient();
+      const lease = await locks.acquire(name, { ttlMs: 1000, renew });
+      network.fail({ action: "hang", times: ALWAYS });
+      const order = new Order();
+      // The fencing token is the server's acquisition time, and the server shares the test's clock.
+      const expiry = order.after(lease.fence / 1000 + 1000 - Date.now(), "true expiry");
+      const lost = loss(lease).then((reason) => {
+        order.note("told");
+        return reason;
+      });
+      await Promise.all([lost, expiry]);
+      expect(order.happened).toEqual(["told", "true expiry"]);
+      expect(await lost).toMatchObject({ code: "lost", lock: name, fence: lease.fence, reason: "expired" });
+      expect(lease.remainingMs()).toBe(0);
+      expect(events.filter(({ type }) => type === "lost")).toHaveLength(1);
+    },
+  );
 
   it.each(["freeze", "jumpWall"] as const)(
     "P5 lease.signal aborts within a second of resuming if the process was suspended past the TTL (%s)",

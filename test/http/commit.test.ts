@@ -75,29 +75,35 @@ onEveryEngine("idempotent() with commit() and nested wrappers", (fixture) => {
     [202, undefined],
     [400, "lost"],
     [429, "lost"],
-  ])("commit() after a %i response succeeds only if that response didn't release the key", async (status, code) => {
-    const pay = vi.fn<Route>(async () => new Response(null, { status }));
-    await callerOf(wrap(pay))();
-    const late = Promise.resolve(pay.mock.calls[0]?.[0] as Request).then(commit);
-    expect(await late.catch((error) => error.code)).toBe(code);
-  });
+  ])(
+    "commit() after a %i response succeeds only if that response didn't release the key",
+    async (status, code) => {
+      const pay = vi.fn<Route>(async () => new Response(null, { status }));
+      await callerOf(wrap(pay))();
+      const late = Promise.resolve(pay.mock.calls[0]?.[0] as Request).then(commit);
+      expect(await late.catch((error) => error.code)).toBe(code);
+    },
+  );
 
-  it.each(["before", "after"])("a handler isn't rerun if it calls commit() %s calling another wrapped route", async (order) => {
-    const receipt = wrap(async () => new Response("receipt"), byUser);
-    const checkout = vi.fn<Route>(async (request) => {
-      if (order === "before") commit(request);
-      const response = await receipt(request);
-      if (order === "after") commit(request);
-      return response;
-    });
-    const send = callerOf(wrap(checkout, { scope: () => "everybody" }));
-    expect([await send(), await send(), await send("bob")]).toEqual([
-      "200 receipt",
-      "409 answer-not-kept",
-      "409 answer-not-kept",
-    ]);
-    expect(checkout).toHaveBeenCalledTimes(1);
-  });
+  it.each(["before", "after"])(
+    "a handler isn't rerun if it calls commit() %s calling another wrapped route",
+    async (order) => {
+      const receipt = wrap(async () => new Response("receipt"), byUser);
+      const checkout = vi.fn<Route>(async (request) => {
+        if (order === "before") commit(request);
+        const response = await receipt(request);
+        if (order === "after") commit(request);
+        return response;
+      });
+      const send = callerOf(wrap(checkout, { scope: () => "everybody" }));
+      expect([await send(), await send(), await send("bob")]).toEqual([
+        "200 receipt",
+        "409 answer-not-kept",
+        "409 answer-not-kept",
+      ]);
+      expect(checkout).toHaveBeenCalledTimes(1);
+    },
+  );
 
   it("a handler isn't rerun if it calls commit() after calling two wrapped routes", async () => {
     const steps = [1, 2].map((step) =>
@@ -165,14 +171,17 @@ onEveryEngine("idempotent() with commit() and nested wrappers", (fixture) => {
   it.each([
     ["another route", "/receipt", "409 answer-not-kept", 1],
     ["a mounted app", "/pay", "200 receipt", 2],
-  ])("the outer wrapper doesn't replay a per-user response from %s under its own broader scope", async (_, path, again, runs) => {
-    const receipt = wrap(async () => new Response("receipt"), byUser);
-    const checkout = vi.fn<Route>(({ method, headers }) =>
-      receipt(new Request(`http://inner${path}`, { method, headers })),
-    );
-    const send = callerOf(wrap(checkout, { scope: () => "everybody" }));
-    expect([await send(), await send(), checkout.mock.calls.length]).toEqual(["200 receipt", again, runs]);
-  });
+  ])(
+    "the outer wrapper doesn't replay a per-user response from %s under its own broader scope",
+    async (_, path, again, runs) => {
+      const receipt = wrap(async () => new Response("receipt"), byUser);
+      const checkout = vi.fn<Route>(({ method, headers }) =>
+        receipt(new Request(`http://inner${path}`, { method, headers })),
+      );
+      const send = callerOf(wrap(checkout, { scope: () => "everybody" }));
+      expect([await send(), await send(), checkout.mock.calls.length]).toEqual(["200 receipt", again, runs]);
+    },
+  );
 
   const NESTS: [string, Options, Options][] = [
     ["inner wrapper, with the same scope", SAFE_TO_REPEAT, {}],
@@ -181,11 +190,14 @@ onEveryEngine("idempotent() with commit() and nested wrappers", (fixture) => {
     ["outer wrapper, with a different scope", {}, { ...SAFE_TO_REPEAT, ...byUser }],
   ];
 
-  it.each(NESTS.slice(1))("a 503 is replayed after commit() if failures are stored by only the %s", async (_, outer, inner) => {
-    const pay = vi.fn<Route>(async (request) => new Response(commit(request) ?? "busy", { status: 503 }));
-    const send = callerOf(wrap(wrap(pay, inner), outer));
-    expect([await send(), await send(), pay.mock.calls.length]).toEqual(["503 busy", "503 busy", 1]);
-  });
+  it.each(NESTS.slice(1))(
+    "a 503 is replayed after commit() if failures are stored by only the %s",
+    async (_, outer, inner) => {
+      const pay = vi.fn<Route>(async (request) => new Response(commit(request) ?? "busy", { status: 503 }));
+      const send = callerOf(wrap(wrap(pay, inner), outer));
+      expect([await send(), await send(), pay.mock.calls.length]).toEqual(["503 busy", "503 busy", 1]);
+    },
+  );
 
   it("commit() throws if an outer wrapper with the same scope allows a rerun after a crash", async () => {
     const route = wrap(async (request) => new Response(commit(request) ?? "paid"));
@@ -234,12 +246,15 @@ onEveryEngine("idempotent() with commit() and nested wrappers", (fixture) => {
     ["true", true, "401 caller-unknown"],
     ["an object", new Map([["id", 7]]), "401 caller-unknown"],
     ["Infinity", Number.POSITIVE_INFINITY, "401 caller-unknown"],
-  ])("the scope function's result is accepted only if it's a string, finite number, or bigint: %s", async (_, caller, answer) => {
-    using _warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-    expect(await callerOf(wrap(async () => new Response("paid"), { scope: () => caller as string }))()).toBe(
-      answer,
-    );
-  });
+  ])(
+    "the scope function's result is accepted only if it's a string, finite number, or bigint: %s",
+    async (_, caller, answer) => {
+      using _warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+      expect(
+        await callerOf(wrap(async () => new Response("paid"), { scope: () => caller as string }))(),
+      ).toBe(answer);
+    },
+  );
 
   it("a replayed response omits Set-Cookie and any header that repeats the cookie", async () => {
     const cookie = "session=s3cret; Path=/";

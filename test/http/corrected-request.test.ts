@@ -37,11 +37,14 @@ onEveryEngine("idempotent() when a changed request reuses a key", (fixture) => {
     },
   );
 
-  it.each([200, 303, 402, 404, 500])("returns 422 key-reused if the first response was a %i", async (status) => {
-    const { send, runs } = route(withStatus(status));
-    await send("wrong");
-    expect([await told(await send("right")), runs]).toEqual(["422 key-reused", ["wrong"]]);
-  });
+  it.each([200, 303, 402, 404, 500])(
+    "returns 422 key-reused if the first response was a %i",
+    async (status) => {
+      const { send, runs } = route(withStatus(status));
+      await send("wrong");
+      expect([await told(await send("right")), runs]).toEqual(["422 key-reused", ["wrong"]]);
+    },
+  );
 
   it("returns 422 key-reused if the handler threw a Next.js 307 redirect, which counts as completed work", async () => {
     const { send, runs } = route(() => {
@@ -62,21 +65,24 @@ onEveryEngine("idempotent() when a changed request reuses a key", (fixture) => {
   it.each([
     ["right", 200],
     ["another", 422],
-  ])("doesn't release the key twice if a slower request with body %j also saw the original 400", async (code, status) => {
-    const { send, runs } = route(withStatus(400));
-    await send("wrong");
-    const [hasSeen, door] = [gate(), gate()];
-    const slow = newOnce();
-    const forget: Once["forget"] = slow.forget;
-    vi.spyOn(slow, "forget").mockImplementation(async (key, options) => {
-      hasSeen.open();
-      await door.opened;
-      return forget(key, options);
-    });
-    const late = send(code, { once: () => slow });
-    await hasSeen.opened;
-    await send("right");
-    door.open();
-    expect([(await late).status, runs]).toEqual([status, ["wrong", "right"]]);
-  });
+  ])(
+    "doesn't release the key twice if a slower request with body %j also saw the original 400",
+    async (code, status) => {
+      const { send, runs } = route(withStatus(400));
+      await send("wrong");
+      const [hasSeen, door] = [gate(), gate()];
+      const slow = newOnce();
+      const forget: Once["forget"] = slow.forget;
+      vi.spyOn(slow, "forget").mockImplementation(async (key, options) => {
+        hasSeen.open();
+        await door.opened;
+        return forget(key, options);
+      });
+      const late = send(code, { once: () => slow });
+      await hasSeen.opened;
+      await send("right");
+      door.open();
+      expect([(await late).status, runs]).toEqual([status, ["wrong", "right"]]);
+    },
+  );
 });

@@ -114,15 +114,18 @@ onEveryEngine("idempotent() for fetch handlers", (fixture) => {
     ],
     ["an object with a status", () => ({ status: 429, body: "" }), "cut off"],
     ["undefined", () => undefined, "cut off"],
-  ])("rethrows the same value, and handles a retry according to its type, if the handler throws %s", async (_, create, expected) => {
-    const thrown = create();
-    const { handle } = wrap(() => Promise.reject(thrown));
-    const request = requests();
-    await expect(handle(request())).rejects.toBe(thrown);
-    const again = await handle(request()).catch(() => undefined);
-    const seen = again && `${again.status} ${again.headers.get("location") ?? (await again.text())}`;
-    expect(seen?.replace(/^409 .*may or may not.*/, "cut off") ?? "runs again").toBe(expected);
-  });
+  ])(
+    "rethrows the same value, and handles a retry according to its type, if the handler throws %s",
+    async (_, create, expected) => {
+      const thrown = create();
+      const { handle } = wrap(() => Promise.reject(thrown));
+      const request = requests();
+      await expect(handle(request())).rejects.toBe(thrown);
+      const again = await handle(request()).catch(() => undefined);
+      const seen = again && `${again.status} ${again.headers.get("location") ?? (await again.text())}`;
+      expect(seen?.replace(/^409 .*may or may not.*/, "cut off") ?? "runs again").toBe(expected);
+    },
+  );
 
   it("returns 504 after timeoutMs, and replays the handler's late response on retry", async () => {
     const { opened, open } = gate();

@@ -40,15 +40,21 @@ onEveryEngine("lockRoute with a streamed response", (f) => {
   it.each([
     ["a file", {}, 200_000],
     ["an event stream", EVENTS, 10],
-  ])("releases the lock before sending the last byte of %s that has a Content-Length", async (_, type, bytes) => {
-    const { response, source, isHeld } = await start({ ...type, "content-length": String(bytes + 1) }, bytes);
-    const reader = response.body?.getReader();
-    await reader?.read();
-    source.enqueue(new Uint8Array(1));
-    source.enqueue(new Uint8Array(0));
-    source.close();
-    expect([(await reader?.read())?.value?.length, await isHeld()]).toEqual([1, false]);
-  });
+  ])(
+    "releases the lock before sending the last byte of %s that has a Content-Length",
+    async (_, type, bytes) => {
+      const { response, source, isHeld } = await start(
+        { ...type, "content-length": String(bytes + 1) },
+        bytes,
+      );
+      const reader = response.body?.getReader();
+      await reader?.read();
+      source.enqueue(new Uint8Array(1));
+      source.enqueue(new Uint8Array(0));
+      source.close();
+      expect([(await reader?.read())?.value?.length, await isHeld()]).toEqual([1, false]);
+    },
+  );
 
   it.each([
     ["a file", {}],

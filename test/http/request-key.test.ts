@@ -20,8 +20,11 @@ it.each([
   },
 );
 
-it.each(["", undefined, null, Number.NaN, {}])("onceKeyOfRequest rejects with invalid-argument if the caller or key is %s", async (value) => {
-  const refusal = { code: "invalid-argument" };
-  await expect(onceKeyOfRequest(value as never, "key")).rejects.toMatchObject(refusal);
-  await expect(onceKeyOfRequest("ann", value as never)).rejects.toMatchObject(refusal);
-});
+it.each(["", undefined, null, Number.NaN, {}])(
+  "onceKeyOfRequest rejects with invalid-argument if the caller or key is %s",
+  async (value) => {
+    const refusal = { code: "invalid-argument" };
+    await expect(onceKeyOfRequest(value as never, "key")).rejects.toMatchObject(refusal);
+    await expect(onceKeyOfRequest("ann", value as never)).rejects.toMatchObject(refusal);
+  },
+);

@@ -62,50 +62,62 @@ onEveryEngine("Hono middleware when the handler responds after a timeout", (fixt
         () => new Response("paid", { status: 201, headers: { "content-type": "text/csv" } }),
       ],
       ["a thrown error", fail],
-      ["a thrown error that onError handles without a content type", () => Promise.reject(new RangeError("too much"))],
-    ])("replays the same response that the handler would send without the timeout: %s", async (_, respond) => {
-      const timedOut = gate();
-      async function handler(c: Context): Promise<Response> {
-        c.status(202);
-        c.header("content-language", "de");
-        await timedOut.opened;
-        return respond(c);
-      }
-      const guard = idempotency({ store: store(), timeoutMs: 50, waitMs: 10_000 });
-      const app = createApp(place, [guard, handler], brotli);
-      const request = { method: "POST", headers: byAnn() };
-      const { status, headers } = await app.request("/pay", request);
-      expect([status, headers.get("content-type"), headers.get("content-encoding")]).toEqual([
-        504,
-        "application/problem+json",
-        "br",
-      ]);
-      timedOut.open();
-      const retried = await app.request("/pay", request);
-      const plain = await createApp(place, [handler]).request("/pay", request);
-      expect(await describeResponse(retried)).toEqual(await describeResponse(plain));
-    });
+      [
+        "a thrown error that onError handles without a content type",
+        () => Promise.reject(new RangeError("too much")),
+      ],
+    ])(
+      "replays the same response that the handler would send without the timeout: %s",
+      async (_, respond) => {
+        const timedOut = gate();
+        async function handler(c: Context): Promise<Response> {
+          c.status(202);
+          c.header("content-language", "de");
+          await timedOut.opened;
+          return respond(c);
+        }
+        const guard = idempotency({ store: store(), timeoutMs: 50, waitMs: 10_000 });
+        const app = createApp(place, [guard, handler], brotli);
+        const request = { method: "POST", headers: byAnn() };
+        const { status, headers } = await app.request("/pay", request);
+        expect([status, headers.get("content-type"), headers.get("content-encoding")]).toEqual([
+          504,
+          "application/problem+json",
+          "br",
+        ]);
+        timedOut.open();
+        const retried = await app.request("/pay", request);
+        const plain = await createApp(place, [handler]).request("/pay", request);
+        expect(await describeResponse(retried)).toEqual(await describeResponse(plain));
+      },
+    );
 
-    it.each(["in front", "between"])("replays the late response when idempotency() wraps lockRoute (timeout position: %s)", async (where) => {
-      const [begun, timedOut] = [gate(), gate()];
-      const pay = vi.fn(async (c: Context) => {
-        begun.open();
-        await timedOut.opened;
-        return c.json("paid", 201);
-      });
-      const timeUp = () => begun.opened.then(() => Promise.reject(new HTTPException(504)));
-      const limit: MiddlewareHandler = (c, next) =>
-        c.req.header("x-retry") ? next() : Promise.race([next(), timeUp()]);
-      const guard = idempotency({ store: store(), waitMs: 10_000 });
-      const lock = lockRoute(fixture.name(), { store: store() });
-      const app = createApp(place, [...(where === "between" ? [guard, limit] : [limit, guard]), lock, pay]);
-      const headers = byAnn();
-      expect((await app.request("/pay", { method: "POST", headers })).status).toBe(504);
-      timedOut.open();
-      const retried = await app.request("/pay", { method: "POST", headers: { ...headers, "x-retry": "1" } });
-      expect([retried.status, await retried.json()]).toEqual([201, "paid"]);
-      expect(pay).toHaveBeenCalledOnce();
-    });
+    it.each(["in front", "between"])(
+      "replays the late response when idempotency() wraps lockRoute (timeout position: %s)",
+      async (where) => {
+        const [begun, timedOut] = [gate(), gate()];
+        const pay = vi.fn(async (c: Context) => {
+          begun.open();
+          await timedOut.opened;
+          return c.json("paid", 201);
+        });
+        const timeUp = () => begun.opened.then(() => Promise.reject(new HTTPException(504)));
+        const limit: MiddlewareHandler = (c, next) =>
+          c.req.header("x-retry") ? next() : Promise.race([next(), timeUp()]);
+        const guard = idempotency({ store: store(), waitMs: 10_000 });
+        const lock = lockRoute(fixture.name(), { store: store() });
+        const app = createApp(place, [...(where === "between" ? [guard, limit] : [limit, guard]), lock, pay]);
+        const headers = byAnn();
+        expect((await app.request("/pay", { method: "POST", headers })).status).toBe(504);
+        timedOut.open();
+        const retried = await app.request("/pay", {
+          method: "POST",
+          headers: { ...headers, "x-retry": "1" },
+        });
+        expect([retried.status, await retried.json()]).toEqual([201, "paid"]);
+        expect(pay).toHaveBeenCalledOnce();
+      },
+    );
 
     it.each<[string, (c: Context, body: ReadableStream) => Response]>([
       ["new Response()", (_, body) => new Response(body)],
@@ -137,16 +149,19 @@ onEveryEngine("Hono middleware when the handler responds after a timeout", (fixt
   it.each<[string | null, (c: Context) => Response]>([
     [null, (c) => c.json("paid", 201)],
     ["/paid", (c) => c.redirect("/paid")],
-  ])("replays the handler's Location header (%s) instead of the redirect from onError", async (location, respond) => {
-    const timedOut = gate();
-    const guard = idempotency({ store: store(), timeoutMs: 50, waitMs: 10_000 });
-    const app = new Hono().onError((_, c) => c.redirect("/sorry"));
-    app.post("/pay", guard, (c) => timedOut.opened.then(() => respond(c)));
-    const request = { method: "POST", headers: byAnn() };
-    expect((await app.request("/pay", request)).headers.get("location")).toBe("/sorry");
-    timedOut.open();
-    expect((await app.request("/pay", request)).headers.get("location")).toBe(location);
-  });
+  ])(
+    "replays the handler's Location header (%s) instead of the redirect from onError",
+    async (location, respond) => {
+      const timedOut = gate();
+      const guard = idempotency({ store: store(), timeoutMs: 50, waitMs: 10_000 });
+      const app = new Hono().onError((_, c) => c.redirect("/sorry"));
+      app.post("/pay", guard, (c) => timedOut.opened.then(() => respond(c)));
+      const request = { method: "POST", headers: byAnn() };
+      expect((await app.request("/pay", request)).headers.get("location")).toBe("/sorry");
+      timedOut.open();
+      expect((await app.request("/pay", request)).headers.get("location")).toBe(location);
+    },
+  );
 
   it.each([
     ["streamText", streamText],
@@ -262,24 +277,30 @@ onEveryEngine("Hono middleware when the handler responds after a timeout", (fixt
     (_, next) =>
       Promise.race([next(), begun.then(() => new Response(null, { status: 408 }))]);
 
-  it.each(["in front", "behind"])("doesn't rerun a handler inside every() after a timeout's 408 (timeout position: %s)", async (where) => {
-    const [begun, timedOut] = [gate(), gate()];
-    const pay = vi.fn(async (c: Context) => {
-      begun.open();
-      await timedOut.opened;
-      return c.json("paid", 201);
-    });
-    const guard = idempotency({ store: store(), waitMs: 10_000 });
-    // Only the first request times out.
-    const limit: MiddlewareHandler = (c, next) =>
-      c.req.header("x-retry") ? next() : racing(begun.opened)(c, next);
-    const app = createApp("the app", [...(where === "behind" ? [guard, limit] : [limit, guard]), every(pay)]);
-    const headers = byAnn();
-    expect((await app.request("/pay", { method: "POST", headers })).status).toBe(408);
-    timedOut.open();
-    await app.request("/pay", { method: "POST", headers: { ...headers, "x-retry": "1" } });
-    expect(pay).toHaveBeenCalledOnce();
-  });
+  it.each(["in front", "behind"])(
+    "doesn't rerun a handler inside every() after a timeout's 408 (timeout position: %s)",
+    async (where) => {
+      const [begun, timedOut] = [gate(), gate()];
+      const pay = vi.fn(async (c: Context) => {
+        begun.open();
+        await timedOut.opened;
+        return c.json("paid", 201);
+      });
+      const guard = idempotency({ store: store(), waitMs: 10_000 });
+      // Only the first request times out.
+      const limit: MiddlewareHandler = (c, next) =>
+        c.req.header("x-retry") ? next() : racing(begun.opened)(c, next);
+      const app = createApp("the app", [
+        ...(where === "behind" ? [guard, limit] : [limit, guard]),
+        every(pay),
+      ]);
+      const headers = byAnn();
+      expect((await app.request("/pay", { method: "POST", headers })).status).toBe(408);
+      timedOut.open();
+      await app.request("/pay", { method: "POST", headers: { ...headers, "x-retry": "1" } });
+      expect(pay).toHaveBeenCalledOnce();
+    },
+  );
 
   it("keeps holding the lock if lockRoute is inside every() and can't observe the late response", async () => {
     const [timedOut, responded] = [gate(), gate()];

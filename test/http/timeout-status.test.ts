@@ -61,23 +61,29 @@ onEveryEngine("Hono's idempotency() when a timeout sets c.status()", (fixture) =
       ["thrown", "behind", throwTimeout],
       ["returned", "in front", returnTimeout],
       ["returned", "behind", returnTimeout],
-    ])("replays the handler's 200 after a 408 is %s by a timeout middleware (position: %s)", async (_, where, answer) => {
-      const { pay, begun, finish } = createPayment();
-      const steps = [timeoutAt(begun, answer), createGuard()];
-      const { send, retry } = createCaller([...(where === "behind" ? steps.reverse() : steps), pay]);
-      expect(await send()).toEqual([408, '"sorry"']);
-      finish();
-      expect(await retry()).toEqual([200, '"paid"']);
-      expect(pay).toHaveBeenCalledOnce();
-    });
+    ])(
+      "replays the handler's 200 after a 408 is %s by a timeout middleware (position: %s)",
+      async (_, where, answer) => {
+        const { pay, begun, finish } = createPayment();
+        const steps = [timeoutAt(begun, answer), createGuard()];
+        const { send, retry } = createCaller([...(where === "behind" ? steps.reverse() : steps), pay]);
+        expect(await send()).toEqual([408, '"sorry"']);
+        finish();
+        expect(await retry()).toEqual([200, '"paid"']);
+        expect(pay).toHaveBeenCalledOnce();
+      },
+    );
 
-    it.each([undefined, 402] as const)("replays the handler's status instead of the 504 from timeoutMs (status set earlier: %s)", async (status) => {
-      const { pay, finish } = createPayment(undefined, status);
-      const { send, retry } = createCaller([createGuard({ timeoutMs: 50 }), pay]);
-      expect(await send()).toEqual([504, '"sorry"']);
-      finish();
-      expect(await retry()).toEqual([status ?? 200, '"paid"']);
-    });
+    it.each([undefined, 402] as const)(
+      "replays the handler's status instead of the 504 from timeoutMs (status set earlier: %s)",
+      async (status) => {
+        const { pay, finish } = createPayment(undefined, status);
+        const { send, retry } = createCaller([createGuard({ timeoutMs: 50 }), pay]);
+        expect(await send()).toEqual([504, '"sorry"']);
+        finish();
+        expect(await retry()).toEqual([status ?? 200, '"paid"']);
+      },
+    );
 
     it("replays the handler's 200 if a second timeout returns a 408 after the 504 from timeoutMs", async () => {
       const { pay, finish } = createPayment();
@@ -180,21 +186,24 @@ onEveryEngine("Hono's idempotency() when a timeout sets c.status()", (fixture) =
     it.each<[string, (c: Context) => void, (c: Context) => Response]>([
       ["status", (c) => c.status(408), (c) => c.json("paid")],
       ["Retry-After", (c) => c.header("retry-after", "1"), (c) => c.json("half paid", 500)],
-    ])("doesn't rerun a handler that finishes while onError is setting the timeout's %s", async (_, prepare, respond) => {
-      const { pay, begun, finish } = createPayment(respond);
-      const passed = gate();
-      const observe: MiddlewareHandler = (_c, next) => next().then(passed.open);
-      const steps = [timeoutAt(begun, throwTimeout), createGuard(), observe, pay];
-      const { send, retry } = createCaller(steps, async (_error, c) => {
-        prepare(c);
-        finish();
-        await passed.opened;
-        return c.json("sorry", 408);
-      });
-      await send();
-      await retry();
-      expect(pay).toHaveBeenCalledOnce();
-    });
+    ])(
+      "doesn't rerun a handler that finishes while onError is setting the timeout's %s",
+      async (_, prepare, respond) => {
+        const { pay, begun, finish } = createPayment(respond);
+        const passed = gate();
+        const observe: MiddlewareHandler = (_c, next) => next().then(passed.open);
+        const steps = [timeoutAt(begun, throwTimeout), createGuard(), observe, pay];
+        const { send, retry } = createCaller(steps, async (_error, c) => {
+          prepare(c);
+          finish();
+          await passed.opened;
+          return c.json("sorry", 408);
+        });
+        await send();
+        await retry();
+        expect(pay).toHaveBeenCalledOnce();
+      },
+    );
 
     it("returns a middleware's 403 if the middleware clears c.res before setting it", async () => {
       const refuse: MiddlewareHandler = async (c) => {

@@ -44,10 +44,13 @@ it.each([
   ["an object", { received: true }, '200 {"received":true}'],
   ["null", null, "200 null"],
   ["data()", { type: "DataWithResponseInit", data: 1, init: { status: 202 } }, "202 1"],
-])("idempotent() replays the result of a React Router action that returns %s", async (_, result, replayed) => {
-  const { fulfil, deliver } = webhook(() => "event-1", result);
-  expect(await deliver()).toBe(result);
-  const again = await deliver();
-  expect(fulfil).toHaveBeenCalledOnce();
-  expect(`${again.status} ${await again.text()}`).toBe(replayed);
-});
+])(
+  "idempotent() replays the result of a React Router action that returns %s",
+  async (_, result, replayed) => {
+    const { fulfil, deliver } = webhook(() => "event-1", result);
+    expect(await deliver()).toBe(result);
+    const again = await deliver();
+    expect(fulfil).toHaveBeenCalledOnce();
+    expect(`${again.status} ${await again.text()}`).toBe(replayed);
+  },
+);

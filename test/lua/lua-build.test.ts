@@ -88,9 +88,12 @@ describe("the Lua script build", () => {
     ["return Sample[ARGV[1]]", undefined, /sample\.lua:2: .* can only be used as `Module\.name`/],
     ["return 1", "local Sample = {}\nredis.call('PING')\nreturn Sample", /listing\.lua: line 2: .* function/],
     ["return 1 +", undefined, /sample\.lua: \[2:\d+\]/],
-  ])("throws an error with the file and line if a script or module is invalid: %s", (script, module, message) => {
-    expect(() => build(script, module)).toThrow(message);
-  });
+  ])(
+    "throws an error with the file and line if a script or module is invalid: %s",
+    (script, module, message) => {
+      expect(() => build(script, module)).toThrow(message);
+    },
+  );
 
   // Valkey doesn't recognize Upstash's flag, but counts the flag's line the same way.
   it.each([
@@ -126,20 +129,23 @@ describe("build-time specialization of Form.encode and Form.decode", () => {
     end
     return Sample`;
 
-  it.each([" ", ","])("gives the same results as the generic code in delimited.lua with the separator %j", (separator) => {
-    const built = build("return Sample.built(ARGV[1])", formModule(separator));
-    const plain = build("return Sample.plain(ARGV[1])", formModule(separator));
-    expect([built, plain].map((source) => source.includes("separator"))).toEqual([false, true]);
-    const field = fc.constantFrom("", "0", "-3", "1.5", "1800000000000001", "x", "é%1\t\n\0", " ", ",");
-    const outcomes = new Set<boolean>();
-    fc.assert(
-      fc.property(fc.array(field, { maxLength: 5 }), (fields) => {
-        const expected = run(plain, fields.join(separator));
-        expect(run(built, fields.join(separator))).toEqual(expected);
-        outcomes.add(Array.isArray(expected));
-      }),
-      { seed: 1, numRuns: 500 },
-    );
-    expect(outcomes).toEqual(new Set([true, false]));
-  });
+  it.each([" ", ","])(
+    "gives the same results as the generic code in delimited.lua with the separator %j",
+    (separator) => {
+      const built = build("return Sample.built(ARGV[1])", formModule(separator));
+      const plain = build("return Sample.plain(ARGV[1])", formModule(separator));
+      expect([built, plain].map((source) => source.includes("separator"))).toEqual([false, true]);
+      const field = fc.constantFrom("", "0", "-3", "1.5", "1800000000000001", "x", "é%1\t\n\0", " ", ",");
+      const outcomes = new Set<boolean>();
+      fc.assert(
+        fc.property(fc.array(field, { maxLength: 5 }), (fields) => {
+          const expected = run(plain, fields.join(separator));
+          expect(run(built, fields.join(separator))).toEqual(expected);
+          outcomes.add(Array.isArray(expected));
+        }),
+        { seed: 1, numRuns: 500 },
+      );
+      expect(outcomes).toEqual(new Set([true, false]));
+    },
+  );
 });

@@ -187,14 +187,17 @@ describe("the rules for which script replies need replica acknowledgment", () =>
     expect(namesOf(all.filter(({ acknowledged }) => !acknowledged))).toEqual(NO_PROMISE);
   });
 
-  it.each(RULES)("require acknowledgment only for replies that depend on a write (script $name, arguments $args)", (rule) => {
-    const { name, args = "", last = [], not = [] } = rule;
-    const required = (reply: Reply) => named.get(name)?.acknowledged?.(reply, args.split(" "));
-    for (const reply of last) expect(required(reply), JSON.stringify(reply)).toBe(true);
-    for (const reply of not) expect(required(reply), JSON.stringify(reply)).toBe(false);
-    // Replies that no script returns.
-    const others: Reply[] = [null, "granted", "OK", -1, [[]], [null]];
-    for (const reply of name === "latch" ? [] : others)
-      expect(required(reply), JSON.stringify(reply)).toBe(false);
-  });
+  it.each(RULES)(
+    "require acknowledgment only for replies that depend on a write (script $name, arguments $args)",
+    (rule) => {
+      const { name, args = "", last = [], not = [] } = rule;
+      const required = (reply: Reply) => named.get(name)?.acknowledged?.(reply, args.split(" "));
+      for (const reply of last) expect(required(reply), JSON.stringify(reply)).toBe(true);
+      for (const reply of not) expect(required(reply), JSON.stringify(reply)).toBe(false);
+      // Replies that no script returns.
+      const others: Reply[] = [null, "granted", "OK", -1, [[]], [null]];
+      for (const reply of name === "latch" ? [] : others)
+        expect(required(reply), JSON.stringify(reply)).toBe(false);
+    },
+  );
 });

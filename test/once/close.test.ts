@@ -160,21 +160,24 @@ onEveryEngine("close()", (f) => {
       await Promise.all([closed, started.ended, next.resign()]);
     });
 
-    it.each(Object.entries(RUNS))("doesn't record the partial result that %s returns after being aborted", async (_, run) => {
-      const [locks, task] = [createLocks({ store: store() }), f.name()];
-      const leadership = await locks.election(f.name()).campaign();
-      const client = {
-        run: (name: string, work: Work) => run(name, work, leadership.signal),
-        close: locks.close,
-      };
-      const { ended } = await start(client, task, ({ signal }) => aborted(signal).then(() => "half"));
-      await client.close();
-      expect(await ended).toBeInstanceOf(LockLostError);
-      expect(await run(task, ({ interrupted }) => ({ interrupted }))).toMatchObject({
-        outcome: "ran",
-        result: { interrupted: true },
-      });
-    });
+    it.each(Object.entries(RUNS))(
+      "doesn't record the partial result that %s returns after being aborted",
+      async (_, run) => {
+        const [locks, task] = [createLocks({ store: store() }), f.name()];
+        const leadership = await locks.election(f.name()).campaign();
+        const client = {
+          run: (name: string, work: Work) => run(name, work, leadership.signal),
+          close: locks.close,
+        };
+        const { ended } = await start(client, task, ({ signal }) => aborted(signal).then(() => "half"));
+        await client.close();
+        expect(await ended).toBeInstanceOf(LockLostError);
+        expect(await run(task, ({ interrupted }) => ({ interrupted }))).toMatchObject({
+          outcome: "ran",
+          result: { interrupted: true },
+        });
+      },
+    );
   });
 
   describe.each(cases)("on a client for $title", ({ create, locksOf }) => {
@@ -356,28 +359,31 @@ onEveryEngine("close()", (f) => {
     expect(await leftMs).toBeGreaterThan(0);
   });
 
-  it.each([1, 3])('makes cron.run() reject with "is closed" if the job has not started (attempts: %i)', async (attempts) => {
-    // Load the scripts first, so that every run below sends the same requests.
-    await createCron({ store: store() }).run({ job: f.name(), occurrence: "today", attempts }, () => {});
-    // Each iteration closes the client one request later, while that request's reply is in flight.
-    for (let last = 1, hasRun = false; !hasRun; last++) {
-      let requests = 0;
-      const cron = createCron({
-        store: store(async (url, init) => {
-          const reply = await fetch(url, init);
-          if (++requests === last) void cron.close();
-          await sleep(1);
-          init?.signal?.throwIfAborted();
-          return reply;
-        }),
-      });
-      const ended = await cron
-        .run({ job: f.name(), occurrence: "today", attempts }, () => (hasRun = true))
-        .catch((error: unknown) => error);
-      if (!hasRun) expect(ended, `request ${last}`).toMatchObject(CLOSED);
-      await cron.close();
-    }
-  });
+  it.each([1, 3])(
+    'makes cron.run() reject with "is closed" if the job has not started (attempts: %i)',
+    async (attempts) => {
+      // Load the scripts first, so that every run below sends the same requests.
+      await createCron({ store: store() }).run({ job: f.name(), occurrence: "today", attempts }, () => {});
+      // Each iteration closes the client one request later, while that request's reply is in flight.
+      for (let last = 1, hasRun = false; !hasRun; last++) {
+        let requests = 0;
+        const cron = createCron({
+          store: store(async (url, init) => {
+            const reply = await fetch(url, init);
+            if (++requests === last) void cron.close();
+            await sleep(1);
+            init?.signal?.throwIfAborted();
+            return reply;
+          }),
+        });
+        const ended = await cron
+          .run({ job: f.name(), occurrence: "today", attempts }, () => (hasRun = true))
+          .catch((error: unknown) => error);
+        if (!hasRun) expect(ended, `request ${last}`).toMatchObject(CLOSED);
+        await cron.close();
+      }
+    },
+  );
 
   it("stops a failed cron job from being retried", async () => {
     const cron = createCron({ store: store() });

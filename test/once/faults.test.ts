@@ -77,7 +77,11 @@ onEveryEngine("once() under database and network failures", (f) => {
   });
 
   it.each([
-    ["keeps waiting after a LOADING error", "LOADING Redis is loading", { outcome: "remembered", result: "first" }],
+    [
+      "keeps waiting after a LOADING error",
+      "LOADING Redis is loading",
+      { outcome: "remembered", result: "first" },
+    ],
     [
       "keeps waiting after a READONLY error",
       "READONLY this is a replica",

@@ -25,12 +25,15 @@ inBothWays("the remember option of once()", (connect, f) => {
     ["a 404 Response", answer(404)(), 2],
     ["notFound()", ofNext("NEXT_HTTP_ERROR_FALLBACK;404"), 2],
     ["redirect()", ofNext("NEXT_REDIRECT;replace;/done;307;"), 1],
-  ])("when the function throws %s, rethrows it and runs again only if it isn't a redirect", async (_, thrown, runs) => {
-    const [key, fn] = [f.name(), vi.fn(() => Promise.reject(thrown))];
-    await expect(connect()(key, fn, onlySuccesses)).rejects.toBe(thrown);
-    await expect(connect()(key, fn, onlySuccesses)).rejects.toBeDefined();
-    expect(fn).toHaveBeenCalledTimes(runs);
-  });
+  ])(
+    "when the function throws %s, rethrows it and runs again only if it isn't a redirect",
+    async (_, thrown, runs) => {
+      const [key, fn] = [f.name(), vi.fn(() => Promise.reject(thrown))];
+      await expect(connect()(key, fn, onlySuccesses)).rejects.toBe(thrown);
+      await expect(connect()(key, fn, onlySuccesses)).rejects.toBeDefined();
+      expect(fn).toHaveBeenCalledTimes(runs);
+    },
+  );
 
   it("isn't called for a result that isn't a Response, or for an already stored response", async () => {
     const [key, remember] = [f.name(), vi.fn(() => false)];
@@ -43,26 +46,32 @@ inBothWays("the remember option of once()", (connect, f) => {
   it.each([
     [false, 3],
     [true, 1],
-  ])("with shareFailure: %s, gives three concurrent calls the unstored 404 from %i run(s)", async (shareFailure, runs) => {
-    const [key, fn] = [f.name(), vi.fn(slowly(answer(404)))];
-    const all = await Promise.all(
-      [1, 2, 3].map(() => connect()(key, fn, { ...onlySuccesses, shareFailure })),
-    );
-    expect(all.map(({ result }) => result.status)).toEqual([404, 404, 404]);
-    expect(fn).toHaveBeenCalledTimes(runs);
-  });
+  ])(
+    "with shareFailure: %s, gives three concurrent calls the unstored 404 from %i run(s)",
+    async (shareFailure, runs) => {
+      const [key, fn] = [f.name(), vi.fn(slowly(answer(404)))];
+      const all = await Promise.all(
+        [1, 2, 3].map(() => connect()(key, fn, { ...onlySuccesses, shareFailure })),
+      );
+      expect(all.map(({ result }) => result.status)).toEqual([404, 404, 404]);
+      expect(fn).toHaveBeenCalledTimes(runs);
+    },
+  );
 
   it.each([
     ["resolves", async () => false],
     ["rejects", () => Promise.reject(new Error("no body"))],
-  ])("logs an error and stores the response if the callback returns a promise that %s", async (_, remember) => {
-    const log = vi.spyOn(console, "error").mockImplementation(() => {});
-    onTestFinished(() => log.mockRestore());
-    const key = f.name();
-    const call = () => connect()(key, answer(500), { remember: remember as never });
-    expect([(await call()).outcome, (await call()).outcome]).toEqual(["ran", "remembered"]);
-    expect(log).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(/remember returned a promise.*500/));
-  });
+  ])(
+    "logs an error and stores the response if the callback returns a promise that %s",
+    async (_, remember) => {
+      const log = vi.spyOn(console, "error").mockImplementation(() => {});
+      onTestFinished(() => log.mockRestore());
+      const key = f.name();
+      const call = () => connect()(key, answer(500), { remember: remember as never });
+      expect([(await call()).outcome, (await call()).outcome]).toEqual(["ran", "remembered"]);
+      expect(log).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(/remember returned a promise.*500/));
+    },
+  );
 
   it("must be a function", async () => {
     const call = connect()(f.name(), vi.fn(), { remember: true as never });

@@ -75,24 +75,30 @@ inBothWays("once() with a function that returns a Response", (connect, f) => {
     expect(first).toMatchObject({ recorded: true, resultDropped: expect.stringMatching(why) });
   });
 
-  it.each([401, 429, 500, 503])("returns a %i response without storing it, so the next call runs again", async (status) => {
-    const key = f.name();
-    const failed = await connect()(key, () => new Response("try later", { status }));
-    expect([failed.outcome, failed.result.status, await failed.result.text()]).toEqual([
-      "ran",
-      status,
-      "try later",
-    ]);
-    expect(await connect()(key, ({ attempt }) => attempt)).toMatchObject({ outcome: "ran", result: 2 });
-  });
+  it.each([401, 429, 500, 503])(
+    "returns a %i response without storing it, so the next call runs again",
+    async (status) => {
+      const key = f.name();
+      const failed = await connect()(key, () => new Response("try later", { status }));
+      expect([failed.outcome, failed.result.status, await failed.result.text()]).toEqual([
+        "ran",
+        status,
+        "try later",
+      ]);
+      expect(await connect()(key, ({ attempt }) => attempt)).toMatchObject({ outcome: "ran", result: 2 });
+    },
+  );
 
   it.each([
     [false, 3],
     [true, 1],
-  ])("with shareFailure: %s, gives three concurrent calls a 503 from %i run(s)", async (shareFailure, runs) => {
-    const [key, fn] = [f.name(), vi.fn(slowly(() => new Response("down", { status: 503 })))];
-    const outcomes = await Promise.all([1, 2, 3].map(() => connect()(key, fn, { shareFailure })));
-    for (const { result } of outcomes) expect([result.status, await result.text()]).toEqual([503, "down"]);
-    expect(fn).toHaveBeenCalledTimes(runs);
-  });
+  ])(
+    "with shareFailure: %s, gives three concurrent calls a 503 from %i run(s)",
+    async (shareFailure, runs) => {
+      const [key, fn] = [f.name(), vi.fn(slowly(() => new Response("down", { status: 503 })))];
+      const outcomes = await Promise.all([1, 2, 3].map(() => connect()(key, fn, { shareFailure })));
+      for (const { result } of outcomes) expect([result.status, await result.text()]).toEqual([503, "down"]);
+      expect(fn).toHaveBeenCalledTimes(runs);
+    },
+  );
 });

@@ -40,7 +40,10 @@ onEveryEngine("once() results", (f) => {
       "views into a larger buffer",
       [new DataView(Uint8Array.of(1, 2, 3).buffer, 1, 1), Int16Array.of(1, 2, 3).subarray(1)],
     ],
-    ["binary data mixed with other types", new Map([[new Date(0), { empty: new ArrayBuffer(0), none: undefined }]])],
+    [
+      "binary data mixed with other types",
+      new Map([[new Date(0), { empty: new ArrayBuffer(0), none: undefined }]]),
+    ],
     ["NaN and -Infinity", [Number.NaN, Number.NEGATIVE_INFINITY]],
     ["a URL", { at: new URL("https://example.com/a") }],
     ["text that looks like a Date", "1970-01-01T00:00:00.000Z"],
@@ -76,12 +79,15 @@ onEveryEngine("once() results", (f) => {
     ["a function", () => 1, /not serializable/],
     ["a Response inside another value", [new Response("{}")], /a Response/],
     ["an Error", { error: new TypeError("declined") }, /a TypeError/],
-  ])("are reported as resultDropped, without failing any call, if the value is %s", async (_, result, why) => {
-    expect(await twice(() => result, { maxResultLength: 100 })).toMatchObject([
-      { outcome: "ran", result, recorded: true, resultDropped: expect.stringMatching(why) },
-      { outcome: "remembered", result: undefined, resultDropped: expect.any(String) },
-    ]);
-  });
+  ])(
+    "are reported as resultDropped, without failing any call, if the value is %s",
+    async (_, result, why) => {
+      expect(await twice(() => result, { maxResultLength: 100 })).toMatchObject([
+        { outcome: "ran", result, recorded: true, resultDropped: expect.stringMatching(why) },
+        { outcome: "remembered", result: undefined, resultDropped: expect.any(String) },
+      ]);
+    },
+  );
 
   it.each<[string, NonNullable<OnceOptions<{ seconds: number }>["keepForMs"]>, number]>([
     ["a number", 5000, 5000],

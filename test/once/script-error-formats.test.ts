@@ -14,15 +14,18 @@ onEveryEngine("once() and cron jobs on a server with a nonstandard redis.pcall e
       return changingScripts(restStore({ url: f.gateway.url, token: TOKEN }), change);
     }
 
-    it.each(["nothing", "RESTORE", "HMGET"])("run their function only once (failing command: %s)", async (failing) => {
-      const [store, name] = [newStore(failing), f.name()];
-      const [pay, report] = [vi.fn(() => "paid"), vi.fn()];
-      for (let delivery = 0; delivery < 3; delivery++) {
-        expect(await createOnce({ store })(name, pay)).toMatchObject({ result: "paid" });
-        await createCron({ store }).run({ job: name, occurrence: "first" }, report);
-      }
-      expect(pay).toHaveBeenCalledOnce();
-      expect(report).toHaveBeenCalledOnce();
-    });
+    it.each(["nothing", "RESTORE", "HMGET"])(
+      "run their function only once (failing command: %s)",
+      async (failing) => {
+        const [store, name] = [newStore(failing), f.name()];
+        const [pay, report] = [vi.fn(() => "paid"), vi.fn()];
+        for (let delivery = 0; delivery < 3; delivery++) {
+          expect(await createOnce({ store })(name, pay)).toMatchObject({ result: "paid" });
+          await createCron({ store }).run({ job: name, occurrence: "first" }, report);
+        }
+        expect(pay).toHaveBeenCalledOnce();
+        expect(report).toHaveBeenCalledOnce();
+      },
+    );
   });
 });

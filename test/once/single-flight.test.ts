@@ -15,16 +15,19 @@ inBothWays("once() sharing an outcome with waiting calls", (connect, f) => {
       ["0", 0],
       ["a function that returns 0", () => 0],
       ["a function that returns a negative number", () => -5],
-    ])("returns the result to all waiting calls, and runs again on the next call (keepForMs is %s)", async (_, keepForMs) => {
-      const key = f.name();
-      const fn = vi.fn(slowly(() => new Date(5)));
-      const outcomes = await together(key, fn, { keepForMs });
-      expect(outcomes).toMatchObject(Array(4).fill({ value: { result: new Date(5) } }));
-      expect(fn).toHaveBeenCalledOnce();
-      expect(await connect().peek(key)).toEqual({ state: "free" });
-      const next = await connect()(key, ({ interrupted }) => ({ interrupted }), { keepForMs });
-      expect(next).toMatchObject({ outcome: "ran", recorded: true, result: { interrupted: false } });
-    });
+    ])(
+      "returns the result to all waiting calls, and runs again on the next call (keepForMs is %s)",
+      async (_, keepForMs) => {
+        const key = f.name();
+        const fn = vi.fn(slowly(() => new Date(5)));
+        const outcomes = await together(key, fn, { keepForMs });
+        expect(outcomes).toMatchObject(Array(4).fill({ value: { result: new Date(5) } }));
+        expect(fn).toHaveBeenCalledOnce();
+        expect(await connect().peek(key)).toEqual({ state: "free" });
+        const next = await connect()(key, ({ interrupted }) => ({ interrupted }), { keepForMs });
+        expect(next).toMatchObject({ outcome: "ran", recorded: true, result: { interrupted: false } });
+      },
+    );
 
     it("doesn't return the result to calls that start after the run has finished", async () => {
       const key = f.name();

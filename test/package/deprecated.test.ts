@@ -24,12 +24,15 @@ function completionsOf(entry: string): ts.CompletionEntry[] {
 it.each([
   ["holdfast", "createLocks", ["withRetries", "KEY_LOCKING", "within"]],
   ["holdfast/commands", "listLocks", ["survey", "checkFlag", "sleep"]],
-])("editor completions for %s mark deprecated exports and sort them after current ones", (entry, current, old) => {
-  const offered = new Map(completionsOf(entry).map((completion) => [completion.name, completion]));
-  const { sortText = "", kindModifiers } = offered.get(current) ?? {};
-  expect(kindModifiers).not.toContain("deprecated");
-  for (const name of old) {
-    expect(offered.get(name)?.kindModifiers, name).toContain("deprecated");
-    expect(offered.get(name)?.sortText, name).toSatisfy((later: string) => later > sortText);
-  }
-});
+])(
+  "editor completions for %s mark deprecated exports and sort them after current ones",
+  (entry, current, old) => {
+    const offered = new Map(completionsOf(entry).map((completion) => [completion.name, completion]));
+    const { sortText = "", kindModifiers } = offered.get(current) ?? {};
+    expect(kindModifiers).not.toContain("deprecated");
+    for (const name of old) {
+      expect(offered.get(name)?.kindModifiers, name).toContain("deprecated");
+      expect(offered.get(name)?.sortText, name).toSatisfy((later: string) => later > sortText);
+    }
+  },
+);

@@ -40,7 +40,11 @@ describe("the edge runtime compatibility check", () => {
       `import { readFile } from "node:fs/promises"; export { readFile };`,
       "node:fs/promises",
     ],
-    ["an import of a Node.js module without the node: prefix", `export const later = () => import("crypto");`, "crypto"],
+    [
+      "an import of a Node.js module without the node: prefix",
+      `export const later = () => import("crypto");`,
+      "crypto",
+    ],
     ["an import of an undeclared dependency", `export { Hono } from "hono/tiny";`, "imports hono/tiny"],
     ["use of process", `export const isTest = () => process.env.NODE_ENV === "test";`, "uses process"],
     ["use of globalThis.process", `export const env = () => globalThis.process?.env;`, "uses process"],
@@ -54,7 +58,11 @@ describe("the edge runtime compatibility check", () => {
     ["use of eval", `export const run = (code) => eval(code);`, "uses eval"],
     ["a timer started on import", `setInterval(() => {}, 1000); export const a = 1;`, "runs code on import"],
     ["a random value generated on import", `export const id = crypto.randomUUID();`, "runs code on import"],
-    ["a global modified on import", `Array.prototype.last = function () {}; export const a = 1;`, "runs code on import"],
+    [
+      "a global modified on import",
+      `Array.prototype.last = function () {}; export const a = 1;`,
+      "runs code on import",
+    ],
   ])("reports %s", async (_what, code, problem) => {
     expect((await problemsOf(code)).join("\n")).toContain(problem);
   });

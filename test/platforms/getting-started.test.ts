@@ -55,6 +55,9 @@ const RUNS: Record<string, (file: string) => Promise<string>> = {
   },
 };
 
-it.each(Object.entries(RUNS))("the platform guide's first example (%s) acquires a lock", async (file, run) => {
-  expect(await run(file)).toMatch(/^fencing token \d{16}$/m);
-});
+it.each(Object.entries(RUNS))(
+  "the platform guide's first example (%s) acquires a lock",
+  async (file, run) => {
+    expect(await run(file)).toMatch(/^fencing token \d{16}$/m);
+  },
+);

@@ -95,14 +95,17 @@ describe("a Worker that shares a module-level locks client between requests", ()
     expect(await waitersOf("order")).toBe(0);
   });
 
-  it.each(["service", "webLocks", "quorum", "facade"])("serves concurrent requests promptly through other shared lock clients (%s)", async (path) => {
-    for (let round = 0; round < 2; round++) {
-      const started = performance.now();
-      const answers = await Promise.all(Array.from({ length: 6 }, () => ask(path)));
-      expect(answers.filter((answer) => typeof answer === "string")).toEqual([]);
-      expect(performance.now() - started).toBeLessThan(300 + AT_ONCE_MS);
-    }
-  });
+  it.each(["service", "webLocks", "quorum", "facade"])(
+    "serves concurrent requests promptly through other shared lock clients (%s)",
+    async (path) => {
+      for (let round = 0; round < 2; round++) {
+        const started = performance.now();
+        const answers = await Promise.all(Array.from({ length: 6 }, () => ask(path)));
+        expect(answers.filter((answer) => typeof answer === "string")).toEqual([]);
+        expect(performance.now() - started).toBeLessThan(300 + AT_ONCE_MS);
+      }
+    },
+  );
 
   it("uses waitUntil to finish an unawaited locks.request() and release its lock", async () => {
     const locks = createLocks({ store: restStore({ url: gateway.url, token: TOKEN }) });

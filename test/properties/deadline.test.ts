@@ -128,7 +128,10 @@ it("extend succeeds if an outage ends at least a second before the lease expires
 
 it.each<[string, (locks: Locks, options: AcquireOptions) => Promise<unknown>]>([
   ["acquireAll", (locks, options) => locks.acquireAll(["a", "b"], options)],
-  ["acquire with an attemptId", (locks, options) => locks.acquire("a", { ...options, attemptId: "attempt-1" })],
+  [
+    "acquire with an attemptId",
+    (locks, options) => locks.acquire("a", { ...options, attemptId: "attempt-1" }),
+  ],
 ])("%s gets a lock that's released during the wait, even with maxRequests: 2", async (_, call) => {
   const { clock, database, locks } = setUp(1, { roundTripMs: 40 });
   const lease = await createLocks({ store: database, clock }).acquire("a");

@@ -62,10 +62,13 @@ async function errorOf(call: string, fetch: NonNullable<RestStoreOptions["fetch"
 }
 
 describe("P4, P10 invalid responses from the Redis REST endpoint", () => {
-  it.each(Object.keys(calls))('%s rejects with "unavailable" if the result is one its Lua script cannot return', async (call) => {
-    for (const result of [null, -1, 0.5, 2 ** 53, {}, [null], ["held", -1]])
-      expect((await errorOf(call, async () => Response.json({ result }))).code).toBe("unavailable");
-  });
+  it.each(Object.keys(calls))(
+    '%s rejects with "unavailable" if the result is one its Lua script cannot return',
+    async (call) => {
+      for (const result of [null, -1, 0.5, 2 ** 53, {}, [null], ["held", -1]])
+        expect((await errorOf(call, async () => Response.json({ result }))).code).toBe("unavailable");
+    },
+  );
 
   it("the error code depends only on the HTTP status, not on the body or content type", async () => {
     await fc.assert(

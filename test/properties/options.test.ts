@@ -43,19 +43,22 @@ describe("P12 option validation", () => {
     },
   );
 
-  it.each(["acquire", "campaign"])("%s validates its options after applying the client's defaults", async (verb) => {
-    const { call, takes, ...rest } = verbs[verb] as Verb;
-    await fc.assert(
-      fc.asyncProperty(
-        limits.optionsOf(limits.defaults).filter((defaults) => fitsAsDefaults(defaults)),
-        limits.optionsOf(takes),
-        async (defaults, options) => {
-          const client = refusing(defaults as object);
-          const fate = await callResult(client, () => call(client, options));
-          expect(fate).toBe(expected({ call, takes, ...rest }, options, (defaults ?? {}) as object));
-        },
-      ),
-      { numRuns: 250 },
-    );
-  });
+  it.each(["acquire", "campaign"])(
+    "%s validates its options after applying the client's defaults",
+    async (verb) => {
+      const { call, takes, ...rest } = verbs[verb] as Verb;
+      await fc.assert(
+        fc.asyncProperty(
+          limits.optionsOf(limits.defaults).filter((defaults) => fitsAsDefaults(defaults)),
+          limits.optionsOf(takes),
+          async (defaults, options) => {
+            const client = refusing(defaults as object);
+            const fate = await callResult(client, () => call(client, options));
+            expect(fate).toBe(expected({ call, takes, ...rest }, options, (defaults ?? {}) as object));
+          },
+        ),
+        { numRuns: 250 },
+      );
+    },
+  );
 });

@@ -30,7 +30,11 @@ const OUTAGES = [
     column: "failing",
     answer: () => Promise.reject(new TypeError("fetch failed", { cause: { code: "ECONNRESET" } })),
   },
-  { name: "the database returns 503", column: "failing", answer: async () => new Response("", { status: 503 }) },
+  {
+    name: "the database returns 503",
+    column: "failing",
+    answer: async () => new Response("", { status: 503 }),
+  },
 ] as const;
 
 /** Creates clients with default options. After `goDown`, `answer` handles their requests for `outageMs`. */
@@ -159,25 +163,31 @@ it("every row of the timeout table in docs/guarantees.md has a test case", () =>
 
 onEveryEngine("timeouts during a database outage", (fixture) => {
   describe.each(OUTAGES)("$name", ({ column, answer }) => {
-    it.each(Object.entries(ROWS))("%s: settles in the time stated in docs/guarantees.md", async (row, [outcome, calls]) => {
-      const statedMs = 1000 * (SECONDS.get(keyOf(row))?.[column] ?? Number.NaN);
-      const jitterMs =
-        row === "`cloudflareCron`" && column === "silent" ? JITTER_OF_NINE_TRIES_MS : JITTER_MS;
-      for (const call of calls) {
-        const client = connect(fixture.gateway.url, fixture.name(), answer);
-        expect(await Promise.allSettled([call(client)])).toMatchObject([outcome]);
-        expect(client.downForMs()).toBeLessThanOrEqual(statedMs);
-        expect(client.downForMs()).toBeGreaterThan(statedMs - jitterMs);
-      }
-    });
+    it.each(Object.entries(ROWS))(
+      "%s: settles in the time stated in docs/guarantees.md",
+      async (row, [outcome, calls]) => {
+        const statedMs = 1000 * (SECONDS.get(keyOf(row))?.[column] ?? Number.NaN);
+        const jitterMs =
+          row === "`cloudflareCron`" && column === "silent" ? JITTER_OF_NINE_TRIES_MS : JITTER_MS;
+        for (const call of calls) {
+          const client = connect(fixture.gateway.url, fixture.name(), answer);
+          expect(await Promise.allSettled([call(client)])).toMatchObject([outcome]);
+          expect(client.downForMs()).toBeLessThanOrEqual(statedMs);
+          expect(client.downForMs()).toBeGreaterThan(statedMs - jitterMs);
+        }
+      },
+    );
   });
 
-  it.each([1, 4999])("acquire with waitMs: %i rejects after about 5.5 seconds if the database never responds", async (waitMs) => {
-    const client = connect(fixture.gateway.url, fixture.name(), OUTAGES[0].answer);
-    client.goDown();
-    await expect(client.locks.acquire(client.name, { waitMs })).rejects.toMatchObject(UNAVAILABLE.reason);
-    expect(client.downForMs()).toSatisfy((ms: number) => ms > 5500 - JITTER_MS && ms <= 5500);
-  });
+  it.each([1, 4999])(
+    "acquire with waitMs: %i rejects after about 5.5 seconds if the database never responds",
+    async (waitMs) => {
+      const client = connect(fixture.gateway.url, fixture.name(), OUTAGES[0].answer);
+      client.goDown();
+      await expect(client.locks.acquire(client.name, { waitMs })).rejects.toMatchObject(UNAVAILABLE.reason);
+      expect(client.downForMs()).toSatisfy((ms: number) => ms > 5500 - JITTER_MS && ms <= 5500);
+    },
+  );
 
   describe.each([
     ["isFirst", first, 4400, 8],

@@ -64,107 +64,115 @@ const CASES: readonly Case[] = [
   { encoding: "gzip", body: "nothing" },
 ];
 
-describe.each(Object.entries(SERVERS))("a handler that returns a response from fetch(), on %s", (runtime, start) => {
-  const stack = new AsyncDisposableStack();
-  let gateway: Gateway;
-  let url: string;
+describe.each(Object.entries(SERVERS))(
+  "a handler that returns a response from fetch(), on %s",
+  (runtime, start) => {
+    const stack = new AsyncDisposableStack();
+    let gateway: Gateway;
+    let url: string;
 
-  beforeAll(async () => {
-    gateway = await startGateway({ port: 0, tokens: TOKEN });
-    stack.defer(() => gateway.close());
-    url = await start(stack, new URL("../http/streaming-app.ts", import.meta.url));
-  });
-  afterAll(() => stack.disposeAsync());
-
-  async function isReadable(
-    wrapper: string,
-    { encoding, body, isChunked, init = {}, delayMs }: Case,
-    key = crypto.randomUUID(),
-  ): Promise<boolean> {
-    const encoded = codecsOf(encoding).reduce<Buffer>(
-      (bytes, [encode]) => encode?.(bytes) ?? bytes,
-      BODIES[body],
-    );
-    await using origin = await serve((_request, response) => {
-      const length = isChunked ? {} : { "content-length": encoded.length };
-      response.writeHead(200, { "content-encoding": encoding, ...length });
-      if (!delayMs) return void response.end(encoded);
-      response.flushHeaders();
-      setTimeout(() => response.end(encoded), delayMs);
+    beforeAll(async () => {
+      gateway = await startGateway({ port: 0, tokens: TOKEN });
+      stack.defer(() => gateway.close());
+      url = await start(stack, new URL("../http/streaming-app.ts", import.meta.url));
     });
-    const headers = {
-      "accept-encoding": Object.keys(CODECS).join(", "),
-      "idempotency-key": key,
-      "x-gateway": gateway.url,
-      "x-token": TOKEN,
-      "x-origin": origin.url,
-      "x-init": JSON.stringify(init),
-    };
-    // Not `fetch`, which would decode the body itself.
-    const sent = request(`${url}/${wrapper}`, { method: "POST", headers, agent: false }).on(
-      "error",
-      () => {},
-    );
-    try {
-      const [response] = (await once(sent.end(), "response")) as [IncomingMessage];
-      const received = await buffer(response);
-      // workerd doesn't compress an empty body.
-      if (received.length === 0) return BODIES[body].length === 0;
-      return codecsOf(response.headers["content-encoding"])
-        .reduceRight<Buffer>((bytes, [, decode]) => decode?.(bytes) ?? bytes, received)
-        .equals(BODIES[body]);
-    } catch {
-      return false;
-    }
-  }
+    afterAll(() => stack.disposeAsync());
 
-  it.each(WRAPPERS)("the client can decode a compressed body sent through %s", async (wrapper) => {
-    const unreadable: Case[] = [];
-    for (const each of CASES) if (!(await isReadable(wrapper, each))) unreadable.push(each);
-    expect(unreadable).toEqual([]);
-  });
-
-  it("the client can decode a body that fetch left compressed, even if its first byte is delayed", async () => {
-    const slow: Case = { encoding: "gzip", body: "long text", init: RAW, delayMs: 1500 };
-    const results = await Promise.all(WRAPPERS.map((wrapper) => isReadable(wrapper, slow)));
-    expect(results).toEqual(WRAPPERS.map(() => true));
-  });
-
-  // Bun and Deno don't indicate whether they decoded this body. Deno corrects the headers unless the response is
-  // copied.
-  const forBrotli = { Bun: [], Deno: ["idempotency", "idempotent"] }[runtime] ?? WRAPPERS;
-  it.each(forBrotli)("the client can decode a chunked, Brotli-compressed binary body sent through %s", async (wrapper) => {
-    expect(await isReadable(wrapper, { encoding: "br", body: "binary data", isChunked: true })).toBe(true);
-  });
-
-  // workerd's responses are left as they are, so `idempotency` treats a chunked one as a stream.
-  const forReplay = runtime === "workerd" ? ["idempotent"] : ["idempotency", "idempotent"];
-  it.each(forReplay)("%s replays a compressed, chunked body intact", async (wrapper) => {
-    const chunked: Case = { encoding: "gzip", body: "short text", isChunked: true };
-    const key = crypto.randomUUID();
-    expect(await isReadable(wrapper, chunked, key)).toBe(true);
-    expect(await isReadable(wrapper, chunked, key)).toBe(true);
-  });
-
-  it("with cancelOnDisconnect, the body streams until the client disconnects, and then the lock is released", async () => {
-    const canceled = gate();
-    await using origin = await serve((_request, response) => {
-      response.writeHead(200, { "content-type": "text/event-stream" });
-      const timer = setInterval(() => response.write(": ping\n\n"), 20);
-      response.once("close", () => {
-        clearInterval(timer);
-        canceled.open();
+    async function isReadable(
+      wrapper: string,
+      { encoding, body, isChunked, init = {}, delayMs }: Case,
+      key = crypto.randomUUID(),
+    ): Promise<boolean> {
+      const encoded = codecsOf(encoding).reduce<Buffer>(
+        (bytes, [encode]) => encode?.(bytes) ?? bytes,
+        BODIES[body],
+      );
+      await using origin = await serve((_request, response) => {
+        const length = isChunked ? {} : { "content-length": encoded.length };
+        response.writeHead(200, { "content-encoding": encoding, ...length });
+        if (!delayMs) return void response.end(encoded);
+        response.flushHeaders();
+        setTimeout(() => response.end(encoded), delayMs);
       });
+      const headers = {
+        "accept-encoding": Object.keys(CODECS).join(", "),
+        "idempotency-key": key,
+        "x-gateway": gateway.url,
+        "x-token": TOKEN,
+        "x-origin": origin.url,
+        "x-init": JSON.stringify(init),
+      };
+      // Not `fetch`, which would decode the body itself.
+      const sent = request(`${url}/${wrapper}`, { method: "POST", headers, agent: false }).on(
+        "error",
+        () => {},
+      );
+      try {
+        const [response] = (await once(sent.end(), "response")) as [IncomingMessage];
+        const received = await buffer(response);
+        // workerd doesn't compress an empty body.
+        if (received.length === 0) return BODIES[body].length === 0;
+        return codecsOf(response.headers["content-encoding"])
+          .reduceRight<Buffer>((bytes, [, decode]) => decode?.(bytes) ?? bytes, received)
+          .equals(BODIES[body]);
+      } catch {
+        return false;
+      }
+    }
+
+    it.each(WRAPPERS)("the client can decode a compressed body sent through %s", async (wrapper) => {
+      const unreadable: Case[] = [];
+      for (const each of CASES) if (!(await isReadable(wrapper, each))) unreadable.push(each);
+      expect(unreadable).toEqual([]);
     });
-    const locks = createLocks({ store: restStore({ url: gateway.url, token: TOKEN }) });
-    const isHeld = async () => (await locks.inspect("events")).held;
-    const headers = { "x-gateway": gateway.url, "x-token": TOKEN, "x-origin": origin.url };
-    const sent = request(`${url}/events`, { method: "POST", headers, agent: false }).on("error", () => {});
-    const [response] = (await once(sent.end(), "response")) as [IncomingMessage];
-    for (let i = 0; i < 10; i++) await once(response, "data");
-    expect(await isHeld()).toBe(true);
-    sent.destroy();
-    await canceled.opened;
-    await expect.poll(isHeld, { timeout: 15_000 }).toBe(false);
-  });
-});
+
+    it("the client can decode a body that fetch left compressed, even if its first byte is delayed", async () => {
+      const slow: Case = { encoding: "gzip", body: "long text", init: RAW, delayMs: 1500 };
+      const results = await Promise.all(WRAPPERS.map((wrapper) => isReadable(wrapper, slow)));
+      expect(results).toEqual(WRAPPERS.map(() => true));
+    });
+
+    // Bun and Deno don't indicate whether they decoded this body. Deno corrects the headers unless the response is
+    // copied.
+    const forBrotli = { Bun: [], Deno: ["idempotency", "idempotent"] }[runtime] ?? WRAPPERS;
+    it.each(forBrotli)(
+      "the client can decode a chunked, Brotli-compressed binary body sent through %s",
+      async (wrapper) => {
+        expect(await isReadable(wrapper, { encoding: "br", body: "binary data", isChunked: true })).toBe(
+          true,
+        );
+      },
+    );
+
+    // workerd's responses are left as they are, so `idempotency` treats a chunked one as a stream.
+    const forReplay = runtime === "workerd" ? ["idempotent"] : ["idempotency", "idempotent"];
+    it.each(forReplay)("%s replays a compressed, chunked body intact", async (wrapper) => {
+      const chunked: Case = { encoding: "gzip", body: "short text", isChunked: true };
+      const key = crypto.randomUUID();
+      expect(await isReadable(wrapper, chunked, key)).toBe(true);
+      expect(await isReadable(wrapper, chunked, key)).toBe(true);
+    });
+
+    it("with cancelOnDisconnect, the body streams until the client disconnects, and then the lock is released", async () => {
+      const canceled = gate();
+      await using origin = await serve((_request, response) => {
+        response.writeHead(200, { "content-type": "text/event-stream" });
+        const timer = setInterval(() => response.write(": ping\n\n"), 20);
+        response.once("close", () => {
+          clearInterval(timer);
+          canceled.open();
+        });
+      });
+      const locks = createLocks({ store: restStore({ url: gateway.url, token: TOKEN }) });
+      const isHeld = async () => (await locks.inspect("events")).held;
+      const headers = { "x-gateway": gateway.url, "x-token": TOKEN, "x-origin": origin.url };
+      const sent = request(`${url}/events`, { method: "POST", headers, agent: false }).on("error", () => {});
+      const [response] = (await once(sent.end(), "response")) as [IncomingMessage];
+      for (let i = 0; i < 10; i++) await once(response, "data");
+      expect(await isHeld()).toBe(true);
+      sent.destroy();
+      await canceled.opened;
+      await expect.poll(isHeld, { timeout: 15_000 }).toBe(false);
+    });
+  },
+);

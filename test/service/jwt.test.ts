@@ -127,15 +127,12 @@ describe("JWTs signed with a shared secret", () => {
     ["can't widen the issuer's prefixes", [""], ["user:ann:", "all:"]],
     ["is stripped of prefixes that the issuer doesn't allow", ["user:bob:", "all:1"], ["all:1"]],
     ["causes a 403 if the issuer allows none of its prefixes", ["user:bob:", "other"], undefined],
-  ])(
-    "the holdfast_prefixes claim %s",
-    async (_, holdfast_prefixes, prefixes) => {
-      const caller = callerWith({ ...shared, prefixes: ["user:{sub}:", "all:"] });
-      const answer = await me(caller, await signed({ holdfast_prefixes }));
-      if (prefixes === undefined) expectProblem(answer, 403, "forbidden");
-      else expect(answer.json.prefixes).toEqual(prefixes);
-    },
-  );
+  ])("the holdfast_prefixes claim %s", async (_, holdfast_prefixes, prefixes) => {
+    const caller = callerWith({ ...shared, prefixes: ["user:{sub}:", "all:"] });
+    const answer = await me(caller, await signed({ holdfast_prefixes }));
+    if (prefixes === undefined) expectProblem(answer, 403, "forbidden");
+    else expect(answer.json.prefixes).toEqual(prefixes);
+  });
 
   test("a token gets only the scopes that its issuer is allowed to grant", async () => {
     const everything = ["locks:acquire", "locks:read", "locks:admin", "locks:everything"];

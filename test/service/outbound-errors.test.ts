@@ -87,19 +87,22 @@ describe("a database TLS certificate issued for a different hostname", () => {
     ["/v1/keys", { redis: database("one") }],
     ["/v1/locks", { redis: database("one") }],
     ["/v1/locks/a", { nodes: ["one", "two", "three"].map(database) }],
-  ])("%s returns 503 with only the TLS error code, and the details are logged (%#)", async (path, databases) => {
-    mockPeer(() => Promise.reject(new TypeError("fetch failed", { cause })));
-    const reasons: unknown[] = [];
-    const onEvent = (event: ServiceEvent) => void (event.type === "trouble" && reasons.push(event.reason));
-    const options = { ...service.options(), ...databases, onEvent };
-    const headers = { authorization: `Bearer ${options.operatorKey}` };
-    const response = await lockService(options).request(path, { headers });
-    const { detail } = (await response.json()) as { detail: string };
-    expect(response.status).toBe(503);
-    expect(detail).toMatch(new RegExp(`the connection failed \\(${code}\\)\\.$`));
-    expect(detail).not.toMatch(/prod-redis|(not|n't) respond.*is not responding/);
-    expect(reasons).toContainEqual(expect.stringContaining("prod-redis"));
-  });
+  ])(
+    "%s returns 503 with only the TLS error code, and the details are logged (%#)",
+    async (path, databases) => {
+      mockPeer(() => Promise.reject(new TypeError("fetch failed", { cause })));
+      const reasons: unknown[] = [];
+      const onEvent = (event: ServiceEvent) => void (event.type === "trouble" && reasons.push(event.reason));
+      const options = { ...service.options(), ...databases, onEvent };
+      const headers = { authorization: `Bearer ${options.operatorKey}` };
+      const response = await lockService(options).request(path, { headers });
+      const { detail } = (await response.json()) as { detail: string };
+      expect(response.status).toBe(503);
+      expect(detail).toMatch(new RegExp(`the connection failed \\(${code}\\)\\.$`));
+      expect(detail).not.toMatch(/prod-redis|(not|n't) respond.*is not responding/);
+      expect(reasons).toContainEqual(expect.stringContaining("prod-redis"));
+    },
+  );
 });
 
 test("the alert check finishes and reports the error if a webhook's error response never ends", async () => {

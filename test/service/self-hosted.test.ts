@@ -98,14 +98,19 @@ test.each([
   [408, {}, 503],
   [429, {}, 503],
   [502, {}, 503],
-])("if the database's /subscribe returns %i with %j, /v1/wake-ups returns %i", async (status, body, expected) => {
-  const [type, text] =
-    typeof body === "string" ? ["text/html", body] : ["application/json", JSON.stringify(body)];
-  await using server = await serve((_, response) =>
-    response.writeHead(status, { "content-type": type }).end(text),
-  );
-  expect((await send(startService(server.url).app, "POST", "/v1/wake-ups", WAKE_UPS)).status).toBe(expected);
-});
+])(
+  "if the database's /subscribe returns %i with %j, /v1/wake-ups returns %i",
+  async (status, body, expected) => {
+    const [type, text] =
+      typeof body === "string" ? ["text/html", body] : ["application/json", JSON.stringify(body)];
+    await using server = await serve((_, response) =>
+      response.writeHead(status, { "content-type": type }).end(text),
+    );
+    expect((await send(startService(server.url).app, "POST", "/v1/wake-ups", WAKE_UPS)).status).toBe(
+      expected,
+    );
+  },
+);
 
 test("the service ends event streams and returns 503, not an authentication error, while Redis is down", async () => {
   const { service, app, trouble } = startService();
@@ -157,13 +162,16 @@ test.each([
   ["HDEL", "EXEC"],
   ["HDEL", "DISCARD"],
   ["SREM", "EXEC"],
-] as const)("an API key is revoked even if %s lands in another client's transaction that ends in %s", async (name, ending) => {
-  const { app } = startService();
-  const { id } = (await complete(app, "POST", "/v1/keys", NEW_KEY)).json;
-  srh().collideNext(isCommand(name), ending);
-  expect((await complete(app, "DELETE", `/v1/keys/${id}`)).status).toBe(204);
-  expect((await complete(app, "GET", "/v1/keys")).json.keys).toEqual([]);
-});
+] as const)(
+  "an API key is revoked even if %s lands in another client's transaction that ends in %s",
+  async (name, ending) => {
+    const { app } = startService();
+    const { id } = (await complete(app, "POST", "/v1/keys", NEW_KEY)).json;
+    srh().collideNext(isCommand(name), ending);
+    expect((await complete(app, "DELETE", `/v1/keys/${id}`)).status).toBe(204);
+    expect((await complete(app, "GET", "/v1/keys")).json.keys).toEqual([]);
+  },
+);
 
 test.each(["XADD", "HINCRBY", "PUBLISH", "ZADD"])(
   "the service records history and emits no trouble event if the reply to %s is QUEUED",

@@ -31,7 +31,11 @@ it.each([
   ["a higher-layer file in its own folder", "sdk/core/errors.ts", "./create-locks.ts"],
   ["a lower-layer module that is not a declared dependency", ONCE, "../compat/redlock/index.ts"],
   ["another package by relative path", "sdk/client/client.ts", "../../service/protocol/index.ts"],
-  ["a module's files other than those it is allowed to use", "sdk/cron/job/handle-delivery.ts", "../../once/call.ts"],
+  [
+    "a module's files other than those it is allowed to use",
+    "sdk/cron/job/handle-delivery.ts",
+    "../../once/call.ts",
+  ],
   ["its own package by package name", ONCE, "holdfast/cron"],
   ["a disallowed module by using a .js extension", ONCE, "../cron/index.js"],
   ["a test helper", "sdk/core/errors.ts", "./test-clock.ts"],

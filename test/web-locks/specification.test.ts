@@ -122,24 +122,27 @@ onEveryEngine("the Web Locks specification", (f) => {
     await Promise.all(held.map(({ done }) => done));
   });
 
-  it.each([false, true])("request() resolves or rejects with its callback's outcome (lock held by another manager: %s)", async (busy) => {
-    const [manager, name] = [newManager(), f.name()];
-    const held = busy && (await hold(newManager(), name));
-    const request = (callback: () => unknown) => manager.request(name, { ifAvailable: busy }, callback);
-    // biome-ignore lint/suspicious/noThenProperty: this tests a thenable
-    const thenable = { then: (done: (value: string) => void) => done("value") };
-    for (const callback of [() => "value", async () => "value", () => thenable])
-      expect(await request(callback)).toBe("value");
-    const error = new Error("from the callback");
-    const throws = () => {
-      throw error;
-    };
-    for (const callback of [throws, () => Promise.reject(error)])
-      await expect(request(callback)).rejects.toBe(error);
-    if (held) held.release();
-    if (held) await held.done;
-    expect(await isFree(newManager(), name)).toBe(true);
-  });
+  it.each([false, true])(
+    "request() resolves or rejects with its callback's outcome (lock held by another manager: %s)",
+    async (busy) => {
+      const [manager, name] = [newManager(), f.name()];
+      const held = busy && (await hold(newManager(), name));
+      const request = (callback: () => unknown) => manager.request(name, { ifAvailable: busy }, callback);
+      // biome-ignore lint/suspicious/noThenProperty: this tests a thenable
+      const thenable = { then: (done: (value: string) => void) => done("value") };
+      for (const callback of [() => "value", async () => "value", () => thenable])
+        expect(await request(callback)).toBe("value");
+      const error = new Error("from the callback");
+      const throws = () => {
+        throw error;
+      };
+      for (const callback of [throws, () => Promise.reject(error)])
+        await expect(request(callback)).rejects.toBe(error);
+      if (held) held.release();
+      if (held) await held.done;
+      expect(await isFree(newManager(), name)).toBe(true);
+    },
+  );
 
   it("a pending ifAvailable callback that received null doesn't block later requests", async () => {
     const name = f.name();

@@ -53,15 +53,18 @@ describe("a single run of each benchmark scenario", () => {
   const value = (rows: readonly Row[], metric: string, peer = holdfast.name) =>
     rows.find((row) => row.metric === metric && row.peer === peer)?.median;
 
-  it.each(["one", "each"] as const)("measures contention with no overlapping holders (clients: %s)", async (clients) => {
-    const small = { waiters: 4, holdMs: 5, spacingMs: 0, clients };
-    const rows = await rowsOf((bench) => contention(bench, 4, small, peers));
-    for (const { name } of peers) {
-      expect(value(rows, "overlaps", name), name).toBe(0);
-      expect(value(rows, "requests per grant", name), name).toBeGreaterThan(1);
-      expect(value(rows, "round trips per handover", name), name).toBeGreaterThan(0);
-    }
-  });
+  it.each(["one", "each"] as const)(
+    "measures contention with no overlapping holders (clients: %s)",
+    async (clients) => {
+      const small = { waiters: 4, holdMs: 5, spacingMs: 0, clients };
+      const rows = await rowsOf((bench) => contention(bench, 4, small, peers));
+      for (const { name } of peers) {
+        expect(value(rows, "overlaps", name), name).toBe(0);
+        expect(value(rows, "requests per grant", name), name).toBeGreaterThan(1);
+        expect(value(rows, "round trips per handover", name), name).toBeGreaterThan(0);
+      }
+    },
+  );
 
   it("measures the time to acquire a lock when the first response is lost", async () => {
     const rows = await rowsOf((bench) => lostReply(bench, 0, [holdfast]));
@@ -82,11 +85,14 @@ describe("a single run of each benchmark scenario", () => {
     expect(value(rows, "billed", `${work.what}: 3`)).toBeGreaterThan(1);
   });
 
-  it.runIf(tcp)("compares Redis CPU time for an uncontended lock with the Redis in Action baseline lock", async () => {
-    const rows = await rowsOf((bench) => serverCpu(bench, 3));
-    expect(value(rows, "a new name ÷ the book's", "the book's lock")).toBe(1);
-    expect(value(rows, "the same name", "holdfast, mutex")).toBeGreaterThan(0);
-  });
+  it.runIf(tcp)(
+    "compares Redis CPU time for an uncontended lock with the Redis in Action baseline lock",
+    async () => {
+      const rows = await rowsOf((bench) => serverCpu(bench, 3));
+      expect(value(rows, "a new name ÷ the book's", "the book's lock")).toBe(1);
+      expect(value(rows, "the same name", "holdfast, mutex")).toBeGreaterThan(0);
+    },
+  );
 
   it.each(WORKS)("measures the cost of $what with 2 and 4 items", async (work) => {
     const quick = { ...work, prepare: (client, count) => work.prepare(client, count, 50) } satisfies Work;
@@ -101,7 +107,9 @@ describe("a single run of each benchmark scenario", () => {
     for (const peer of ["lockedResponse", "lockRoute"]) expect(value(rows, "CPU", peer)).toBeGreaterThan(0);
   });
 
-  it("measures memory use under 64 MB for 20 unread response bodies, on Node and in workerd", { timeout: 180_000 }, async () => {
+  it("measures memory use under 64 MB for 20 unread response bodies, on Node and in workerd", {
+    timeout: 180_000,
+  }, async () => {
     const rows = await rowsOf((bench) =>
       streamMemory(bench, [
         { wrapper: "lockedResponse", chunkBytes: 32, reader: "unread" },

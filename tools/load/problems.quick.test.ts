@@ -43,7 +43,11 @@ it.each<[string, Partial<Findings>, RegExp]>([
     { serviceHeap: { early: 9 * MB, atRest: 13 * MB } },
     /4.0 MB larger at rest/,
   ],
-  ["an operation that never finished", { rest: { ...clean.rest, unfinished: ["mutex"] } }, /did not finish: mutex/],
+  [
+    "an operation that never finished",
+    { rest: { ...clean.rest, unfinished: ["mutex"] } },
+    /did not finish: mutex/,
+  ],
   [
     "a timer left running",
     { rest: { ...clean.rest, active: { sdk: { timers: 1, resources: {} } } } },

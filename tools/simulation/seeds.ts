@@ -28,7 +28,9 @@ export function describeSeeds(
   describe(`simulation of ${primitive ?? "locks"} with all fault types, seeds ${first} to ${last}`, () => {
     for (let from = first; from <= last; from += BATCH) {
       const to = Math.min(from + BATCH - 1, last);
-      it(`seeds ${from} to ${to} violate no safety guarantee and stay within the limit on timing violations`, { timeout: 240_000 }, async () => {
+      it(`seeds ${from} to ${to} violate no safety guarantee and stay within the limit on timing violations`, {
+        timeout: 240_000,
+      }, async () => {
         const broken: string[] = [];
         const late: string[] = [];
         const answered = new Map<string, number>();

@@ -84,11 +84,14 @@ it("npm run verify deletes its keys and exits with code 1 on SIGINT", async () =
   expect(await keys()).toEqual(OWN_KEYS);
 });
 
-it.each(["many", "10", "1500.5"])("npm run verify exits with code 2 before sending any request if --max-commands is %s", async (limit) => {
-  const { code, output } = await verify("--max-commands", limit).ended;
-  expect([code, output]).toEqual([2, expect.stringContaining(`--max-commands cannot be ${limit}`)]);
-  expect((await gateway.meter.read()).requests).toBe(0);
-});
+it.each(["many", "10", "1500.5"])(
+  "npm run verify exits with code 2 before sending any request if --max-commands is %s",
+  async (limit) => {
+    const { code, output } = await verify("--max-commands", limit).ended;
+    expect([code, output]).toEqual([2, expect.stringContaining(`--max-commands cannot be ${limit}`)]);
+    expect((await gateway.meter.read()).requests).toBe(0);
+  },
+);
 
 it("the Upstash CI workflow passes the default command limit to npm run verify", () => {
   const workflow = readFileSync(".github/workflows/upstash.yml", "utf8");

@@ -6,19 +6,22 @@ it.each([
   ["failed", "failed"],
   ["abandoned", "abandoned"],
   ["missed", "OVERDUE"],
-] as const)("an overdue job in state %s is listed as %s, and its JSON has both the state and the overdue flag", (state, shown) => {
-  const job: JobStatus = {
-    job: "report",
-    schedule: "0 * * * *",
-    timeZone: "UTC",
-    latest: null,
-    lastSucceededAt: null,
-    nextAt: null,
-    overdue: true,
-    overdueSince: new Date(0),
-    state,
-    error: null,
-  };
-  expect(jobsText([job]).split("\n")[1]?.split(/ +/)[1]).toBe(shown);
-  expect(jobJson(job)).toMatchObject({ state, overdue: true });
-});
+] as const)(
+  "an overdue job in state %s is listed as %s, and its JSON has both the state and the overdue flag",
+  (state, shown) => {
+    const job: JobStatus = {
+      job: "report",
+      schedule: "0 * * * *",
+      timeZone: "UTC",
+      latest: null,
+      lastSucceededAt: null,
+      nextAt: null,
+      overdue: true,
+      overdueSince: new Date(0),
+      state,
+      error: null,
+    };
+    expect(jobsText([job]).split("\n")[1]?.split(/ +/)[1]).toBe(shown);
+    expect(jobJson(job)).toMatchObject({ state, overdue: true });
+  },
+);

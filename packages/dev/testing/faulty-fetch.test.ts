@@ -81,16 +81,19 @@ describe("faultyFetch", () => {
   it.each([
     [false, 0],
     [true, 1],
-  ])("the hang fault (afterExecuting: %s) keeps the request pending until the caller aborts", async (afterExecuting, runs) => {
-    network.fail({ action: "hang", afterExecuting });
-    const controller = new AbortController();
-    const answer = watch(post(undefined, { signal: controller.signal }));
-    await clock.advance(1e9);
-    expect([answer.state, executed]).toEqual(["pending", runs]);
-    controller.abort(new Error("enough"));
-    await clock.advance(0);
-    expect(answer.state).toBe("Error: enough");
-  });
+  ])(
+    "the hang fault (afterExecuting: %s) keeps the request pending until the caller aborts",
+    async (afterExecuting, runs) => {
+      network.fail({ action: "hang", afterExecuting });
+      const controller = new AbortController();
+      const answer = watch(post(undefined, { signal: controller.signal }));
+      await clock.advance(1e9);
+      expect([answer.state, executed]).toEqual(["pending", runs]);
+      controller.abort(new Error("enough"));
+      await clock.advance(0);
+      expect(answer.state).toBe("Error: enough");
+    },
+  );
 
   it("the hang fault with ignoreAbort keeps the request pending even after an abort", async () => {
     network.fail({ action: "hang", ignoreAbort: true });
@@ -114,11 +117,14 @@ describe("faultyFetch", () => {
   it.each([
     ["first", 1],
     ["second", 2],
-  ] as const)("the duplicate fault sends the request twice and can return the %s response", async (answer, count) => {
-    network.fail({ action: "duplicate", answer });
-    expect(await (await post()).json()).toMatchObject({ result: [count, "word", null] });
-    expect(executed).toBe(2);
-  });
+  ] as const)(
+    "the duplicate fault sends the request twice and can return the %s response",
+    async (answer, count) => {
+      network.fail({ action: "duplicate", answer });
+      expect(await (await post()).json()).toMatchObject({ result: [count, "word", null] });
+      expect(executed).toBe(2);
+    },
+  );
 
   it("the status fault returns the given HTTP error, with or without sending the request", async () => {
     network.fail({ action: "status", status: 429, headers: { "retry-after": "2" } });

@@ -122,31 +122,34 @@ it("the client holds back acquire requests after pagehide and sends them on page
   expect([(await taking).fence, (await trying)?.fence]).toEqual([2, 2]);
 });
 
-it.each(["open", "closed meanwhile"])("a web worker holds back acquire requests from pagehide until pageshow (page's client: %s)", async (state) => {
-  const client = clientOf();
-  const port = watchWorker(client);
-  const worker = clientOf({ releasePort: port, releaseOnPageHide: false });
-  const holding = worker.acquire("a");
-  await until(1);
-  sent[0]?.answer(lease(ownerOf(sent[0] as Sent)));
-  const { signal } = await holding;
-  leaveReally();
-  if (state !== "open") await client.close();
-  await vi.waitUntil(() => signal.aborted);
+it.each(["open", "closed meanwhile"])(
+  "a web worker holds back acquire requests from pagehide until pageshow (page's client: %s)",
+  async (state) => {
+    const client = clientOf();
+    const port = watchWorker(client);
+    const worker = clientOf({ releasePort: port, releaseOnPageHide: false });
+    const holding = worker.acquire("a");
+    await until(1);
+    sent[0]?.answer(lease(ownerOf(sent[0] as Sent)));
+    const { signal } = await holding;
+    leaveReally();
+    if (state !== "open") await client.close();
+    await vi.waitUntil(() => signal.aborted);
 
-  vi.useFakeTimers();
-  const trying = worker.tryAcquire("b");
-  await vi.advanceTimersByTimeAsync(1000);
-  const askedForB = () => sent.find(({ path }) => path === "/v1/locks/b/acquire");
-  expect(askedForB()).toBeUndefined();
-  page.dispatchEvent(new Event("pageshow"));
-  // Shorter than the `Absence` timeout.
-  const asked = await vi.waitUntil(askedForB, { timeout: 1000 });
-  asked.answer(lease(ownerOf(asked), 2));
-  expect((await trying)?.fence).toBe(2);
-  void worker.close().catch(() => {});
-  port.close();
-});
+    vi.useFakeTimers();
+    const trying = worker.tryAcquire("b");
+    await vi.advanceTimersByTimeAsync(1000);
+    const askedForB = () => sent.find(({ path }) => path === "/v1/locks/b/acquire");
+    expect(askedForB()).toBeUndefined();
+    page.dispatchEvent(new Event("pageshow"));
+    // Shorter than the `Absence` timeout.
+    const asked = await vi.waitUntil(askedForB, { timeout: 1000 });
+    asked.answer(lease(ownerOf(asked), 2));
+    expect((await trying)?.fence).toBe(2);
+    void worker.close().catch(() => {});
+    port.close();
+  },
+);
 
 it("the client resumes acquiring if the page is still running 3 seconds after pagehide", async () => {
   vi.useFakeTimers();

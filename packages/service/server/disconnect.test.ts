@@ -12,15 +12,18 @@ const collectGarbage = runInNewContext("gc") as () => void;
 test.each([
   { method: "GET", path: "/v1/events", body: null },
   { method: "POST", path: "/v1/wake-ups", body: JSON.stringify({ channel: `wake:${"a".repeat(22)}` }) },
-])("the $path stream closes when the client disconnects, even after garbage collection", async ({ method, path, body }) => {
-  const client = new AbortController();
-  const headers = { ...AS_OPERATOR.headers, "content-type": "application/json" };
-  const response = await app.request(path, { method, headers, body, signal: client.signal });
-  expect(response.status).toBe(200);
-  const ended = vi.fn();
-  void response.text().then(ended);
-  await nextTurn();
-  collectGarbage();
-  client.abort();
-  await vi.waitFor(() => expect(ended).toHaveBeenCalled(), SOON);
-});
+])(
+  "the $path stream closes when the client disconnects, even after garbage collection",
+  async ({ method, path, body }) => {
+    const client = new AbortController();
+    const headers = { ...AS_OPERATOR.headers, "content-type": "application/json" };
+    const response = await app.request(path, { method, headers, body, signal: client.signal });
+    expect(response.status).toBe(200);
+    const ended = vi.fn();
+    void response.text().then(ended);
+    await nextTurn();
+    collectGarbage();
+    client.abort();
+    await vi.waitFor(() => expect(ended).toHaveBeenCalled(), SOON);
+  },
+);

@@ -57,16 +57,36 @@ const END = { state: "succeeded", result: null, remembered: true, error: null };
 
 test.each<[string, string, unknown, string[]]>([
   ["an unknown nested field", `${newLock().path}/acquire`, { inQueue: { chanel: "x" } }, ["inQueue.chanel"]],
-  ["an unknown field in an array item", "/v1/leases/extend", { leases: [{ name: "a", fense: 1 }] }, ["leases.0.fense"]],
+  [
+    "an unknown field in an array item",
+    "/v1/leases/extend",
+    { leases: [{ name: "a", fense: 1 }] },
+    ["leases.0.fense"],
+  ],
   [
     "a misspelled field in a union type",
     "/v1/tasks/finish",
     { ...RUN, ...END, task: { job: "a", occurence: "b" } },
     ["task.occurence", "task.occurrence"],
   ],
-  ["a field named __proto__", "/v1/keys", '{"label":"x","scopes":["locks:read"],"__proto__":{}}', ["__proto__"]],
-  ["a value that matches no member of a union type", "/v1/tasks/finish", { ...RUN, ...END, task: 7 }, ["task"]],
-  ["a very long field name", `${newLock().path}/acquire`, { ["x".repeat(10_000)]: 1 }, [`${"x".repeat(64)}…`]],
+  [
+    "a field named __proto__",
+    "/v1/keys",
+    '{"label":"x","scopes":["locks:read"],"__proto__":{}}',
+    ["__proto__"],
+  ],
+  [
+    "a value that matches no member of a union type",
+    "/v1/tasks/finish",
+    { ...RUN, ...END, task: 7 },
+    ["task"],
+  ],
+  [
+    "a very long field name",
+    `${newLock().path}/acquire`,
+    { ["x".repeat(10_000)]: 1 },
+    [`${"x".repeat(64)}…`],
+  ],
   [
     "JSON that is nested too deeply",
     `${newLock().path}/acquire`,

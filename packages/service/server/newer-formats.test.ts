@@ -62,24 +62,27 @@ test("an API key stored in a newer format gets 503, is left unchanged, and does 
 test.each([
   ["history", "events", "e", { type: "acquired", name: "a", actor: "x", at: 1 }],
   ["audit", "audit", "entry", { action: "lock-broken", actor: "x" }],
-])("GET /v1/%s returns the entries from a newer version that it can parse, and skips the rest", async (path, key, field, entry) => {
-  const { caller, namespace } = start();
-  const add = (...fields: string[]) =>
-    service.gateway.command("XADD", `${namespace}:svc:${key}`, "*", ...fields);
-  await add(field, JSON.stringify({ ...entry, id: "its own", extra: 1 }));
-  await add("more", "{}", field, JSON.stringify({ ...entry, type: "renewed", action: "tenant-made" }));
-  await add(field, JSON.stringify({ ...entry, version: 2 }));
-  await add(field, JSON.stringify({ at: 1, about: "a job" }));
-  await add(field, "42");
-  await add(field, "{broken");
-  await add("renamed", JSON.stringify(entry));
-  const answer = await caller.call("GET", `/v1/${path}`);
-  const [[, rows]] = Object.entries(answer.json) as [[string, { id: string }[]]];
-  expect(rows).toMatchObject([
-    { ...entry, id: expect.stringMatching(/^\d+-\d+$/), extra: 1 },
-    { actor: "x", ...(path === "audit" ? { action: "tenant-made" } : { type: "renewed" }) },
-  ]);
-});
+])(
+  "GET /v1/%s returns the entries from a newer version that it can parse, and skips the rest",
+  async (path, key, field, entry) => {
+    const { caller, namespace } = start();
+    const add = (...fields: string[]) =>
+      service.gateway.command("XADD", `${namespace}:svc:${key}`, "*", ...fields);
+    await add(field, JSON.stringify({ ...entry, id: "its own", extra: 1 }));
+    await add("more", "{}", field, JSON.stringify({ ...entry, type: "renewed", action: "tenant-made" }));
+    await add(field, JSON.stringify({ ...entry, version: 2 }));
+    await add(field, JSON.stringify({ at: 1, about: "a job" }));
+    await add(field, "42");
+    await add(field, "{broken");
+    await add("renamed", JSON.stringify(entry));
+    const answer = await caller.call("GET", `/v1/${path}`);
+    const [[, rows]] = Object.entries(answer.json) as [[string, { id: string }[]]];
+    expect(rows).toMatchObject([
+      { ...entry, id: expect.stringMatching(/^\d+-\d+$/), extra: 1 },
+      { actor: "x", ...(path === "audit" ? { action: "tenant-made" } : { type: "renewed" }) },
+    ]);
+  },
+);
 
 test("replay ignores unknown fields in a response stored by a newer version", async () => {
   const kept = { status: 201, headers: [["content-type", "text/plain"]], text: "done", trailers: [] };
@@ -90,11 +93,16 @@ test("replay ignores unknown fields in a response stored by a newer version", as
 test.each([
   [{ version: 2, status: 201, headers: [], brotli: "iw==" }, /newer version/],
   [{ status: 200, notKept: "encrypted" }, /status 200. The response was not stored/],
-])("replay rejects with answer-not-kept if only a newer version can read the stored response", async (kept, message) => {
-  const refused = expect.objectContaining({
-    code: "answer-not-kept",
-    status: 409,
-    message: expect.stringMatching(message),
-  });
-  await expect(replay(kept as unknown as StoredResponse, new Request("http://app"))).rejects.toEqual(refused);
-});
+])(
+  "replay rejects with answer-not-kept if only a newer version can read the stored response",
+  async (kept, message) => {
+    const refused = expect.objectContaining({
+      code: "answer-not-kept",
+      status: 409,
+      message: expect.stringMatching(message),
+    });
+    await expect(replay(kept as unknown as StoredResponse, new Request("http://app"))).rejects.toEqual(
+      refused,
+    );
+  },
+);

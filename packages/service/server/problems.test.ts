@@ -99,21 +99,24 @@ const provoked: Record<ProblemCode, () => Promise<Answer>> = {
     elsewhere({ redis: { url: service.gateway.url, token: "not-the-token" } }, newLock().path),
 };
 
-test.each(Object.entries(provoked))("the %s error response has the expected status, Cache-Control, and Retry-After", async (code, provoke) => {
-  const answer = await provoke();
-  expectProblem(answer, PROBLEMS[code as ProblemCode].status, code as ProblemCode);
-  expect(answer.headers.get("cache-control")).toBe("no-store");
-  const passing = [
-    "stopping",
-    "held",
-    "queue-full",
-    "rate-limited",
-    "unavailable",
-    "under-replicated",
-    "newer-format",
-  ];
-  expect(/^[1-9]\d*$/.test(answer.headers.get("retry-after") ?? "")).toBe(passing.includes(code));
-});
+test.each(Object.entries(provoked))(
+  "the %s error response has the expected status, Cache-Control, and Retry-After",
+  async (code, provoke) => {
+    const answer = await provoke();
+    expectProblem(answer, PROBLEMS[code as ProblemCode].status, code as ProblemCode);
+    expect(answer.headers.get("cache-control")).toBe("no-store");
+    const passing = [
+      "stopping",
+      "held",
+      "queue-full",
+      "rate-limited",
+      "unavailable",
+      "under-replicated",
+      "newer-format",
+    ];
+    expect(/^[1-9]\d*$/.test(answer.headers.get("retry-after") ?? "")).toBe(passing.includes(code));
+  },
+);
 
 const SECRET = "secret-of-a-caller";
 

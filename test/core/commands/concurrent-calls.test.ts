@@ -34,24 +34,27 @@ onEveryEngine("request batching", (fixture) => {
     ["upstashStore", () => upstashStore(upstashClient())],
   ];
 
-  it.each(stores)("%s serves 1,500 concurrent acquires in order, with fewer than 64 requests in flight", async (kind, makeStore) => {
-    const { count, restore } = countRequests(`${kind}-`);
-    try {
-      const locks = createLocks({ store: makeStore() });
-      const names = Array.from({ length: 1500 }, (_, i) => `${kind}-${i}`);
-      const leases = await Promise.all(names.map((name) => locks.acquire(name, { ttlMs: 60_000 })));
-      const fences = leases.slice(100).map(({ fence }) => fence);
-      // On real servers, one connection can be faster than another.
-      if (fixture.gateway.url.includes("virtual"))
-        expect(fences, "later calls have greater tokens").toEqual([...fences].sort((a, b) => a - b));
-      await Promise.all(leases.map((lease) => lease.release()));
-      // The limit is 32, plus one for every 100 ms without a response.
-      expect(count.most).toBeLessThan(64);
-      expect(count.requests).toBeLessThan(500);
-    } finally {
-      restore();
-    }
-  });
+  it.each(stores)(
+    "%s serves 1,500 concurrent acquires in order, with fewer than 64 requests in flight",
+    async (kind, makeStore) => {
+      const { count, restore } = countRequests(`${kind}-`);
+      try {
+        const locks = createLocks({ store: makeStore() });
+        const names = Array.from({ length: 1500 }, (_, i) => `${kind}-${i}`);
+        const leases = await Promise.all(names.map((name) => locks.acquire(name, { ttlMs: 60_000 })));
+        const fences = leases.slice(100).map(({ fence }) => fence);
+        // On real servers, one connection can be faster than another.
+        if (fixture.gateway.url.includes("virtual"))
+          expect(fences, "later calls have greater tokens").toEqual([...fences].sort((a, b) => a - b));
+        await Promise.all(leases.map((lease) => lease.release()));
+        // The limit is 32, plus one for every 100 ms without a response.
+        expect(count.most).toBeLessThan(64);
+        expect(count.requests).toBeLessThan(500);
+      } finally {
+        restore();
+      }
+    },
+  );
 
   it("a single uncontended acquire sends one request, with no batching delay", async () => {
     const { locks, network } = await fixture.warmClient();

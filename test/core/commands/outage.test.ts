@@ -51,21 +51,28 @@ onEveryEngine("errors from database failures", (fixture) => {
     });
   });
 
-  it.each([503, 401])("after HTTP %i, errors from cron jobs and once() include the lock name", async (status) => {
-    const { cron, once, network } = cronClient(fixture);
-    await cron.run({ job: fixture.name(), occurrence: "1" }, () => {});
-    network.fail({ action: "status", status, times: ALWAYS });
-    const names = Array.from({ length: 40 }, fixture.name);
-    const errors = await Promise.all([
-      ...names.map((job, i) => failure(cron.run({ job, occurrence: "1", force: i % 2 === 0 }, () => {}))),
-      ...names.map((key) => failure(once(key, () => {}))),
-      failure(once.forget("order")),
-    ]);
-    network.clear();
-    const locks = [...names.map((job) => `cron:${job}`), ...names.map((key) => `once:${key}`), "once:order"];
-    expect(errors.map(({ lock }) => lock)).toEqual(locks);
-    expect(errors[0]?.message).toContain(JSON.stringify(locks[0]));
-  });
+  it.each([503, 401])(
+    "after HTTP %i, errors from cron jobs and once() include the lock name",
+    async (status) => {
+      const { cron, once, network } = cronClient(fixture);
+      await cron.run({ job: fixture.name(), occurrence: "1" }, () => {});
+      network.fail({ action: "status", status, times: ALWAYS });
+      const names = Array.from({ length: 40 }, fixture.name);
+      const errors = await Promise.all([
+        ...names.map((job, i) => failure(cron.run({ job, occurrence: "1", force: i % 2 === 0 }, () => {}))),
+        ...names.map((key) => failure(once(key, () => {}))),
+        failure(once.forget("order")),
+      ]);
+      network.clear();
+      const locks = [
+        ...names.map((job) => `cron:${job}`),
+        ...names.map((key) => `once:${key}`),
+        "once:order",
+      ];
+      expect(errors.map(({ lock }) => lock)).toEqual(locks);
+      expect(errors[0]?.message).toContain(JSON.stringify(locks[0]));
+    },
+  );
 
   it("an error thrown by a job's callback is rethrown unchanged", async () => {
     const own = new HoldfastError("unavailable", "another store did not answer.");
@@ -85,25 +92,31 @@ onEveryEngine("errors from database failures", (fixture) => {
     expect(errors.map(({ lock }) => lock)).toEqual(names);
   });
 
-  it.each([400, 403, 429])("an exceeded quota with HTTP %i rejects with the reason quota, without a retry", async (status) => {
-    const { locks, network } = await fixture.warmClient();
-    network.fail({ action: "status", status, error: QUOTA });
-    expect(await failure(locks.tryAcquire(fixture.name()))).toMatchObject({
-      code: "refused",
-      reason: "quota",
-    });
-    expect(network.requests).toHaveLength(1);
-  });
+  it.each([400, 403, 429])(
+    "an exceeded quota with HTTP %i rejects with the reason quota, without a retry",
+    async (status) => {
+      const { locks, network } = await fixture.warmClient();
+      network.fail({ action: "status", status, error: QUOTA });
+      expect(await failure(locks.tryAcquire(fixture.name()))).toMatchObject({
+        code: "refused",
+        reason: "quota",
+      });
+      expect(network.requests).toHaveLength(1);
+    },
+  );
 
   it.each([
     [413, "Payload Too Large", "too-large"],
     [400, "ERR unknown command 'EVALSHA'", undefined],
-  ])("an invalid request (HTTP %i) rejects with refused, but not with the reason quota", async (status, error, reason) => {
-    const { locks, network } = await fixture.warmClient();
-    network.fail({ action: "status", status, error });
-    const refusal = await failure(locks.tryAcquire(fixture.name()));
-    expect([refusal.code, refusal.reason]).toEqual(["refused", reason]);
-  });
+  ])(
+    "an invalid request (HTTP %i) rejects with refused, but not with the reason quota",
+    async (status, error, reason) => {
+      const { locks, network } = await fixture.warmClient();
+      network.fail({ action: "status", status, error });
+      const refusal = await failure(locks.tryAcquire(fixture.name()));
+      expect([refusal.code, refusal.reason]).toEqual(["refused", reason]);
+    },
+  );
 
   it("tryAcquire rejects after two attempts and about 5 seconds if the database doesn't respond", async () => {
     const { locks, network } = await fixture.warmClient({ timeoutMs: 5000 });

@@ -34,7 +34,10 @@ const failures: Record<
     "refused",
     ({ network }) => status(network, 400, "ERR max requests limit exceeded"),
   ],
-  "the database is out of memory": ["refused", ({ network }) => status(network, 400, "OOM command not allowed")],
+  "the database is out of memory": [
+    "refused",
+    ({ network }) => status(network, 400, "OOM command not allowed"),
+  ],
 };
 
 function always(network: Client["network"], fault: object) {

@@ -17,30 +17,33 @@ const stores: Record<string, (url: string) => Store> = {
   upstashStore: (url) => upstashStore(new Redis({ url, token, enableTelemetry: false })),
 };
 
-describe.each(Object.entries(stores))("a database that restricts scripts to their declared keys, using %s", (kind, storeOf) => {
-  let gateway: Gateway;
-  beforeEach(async () => {
-    gateway = await startGateway({ port: 0, tokens: token, strictKeyLocking: true });
-  });
-  afterEach(() => gateway.close());
-
-  test("list() and survey() return every lock across pages", async () => {
-    const store = storeOf(gateway.url);
-    const locks = createLocks({ store, namespace: kind });
-    const names = Array.from({ length: 30 }, (_, i) => `report-${10 + i}`);
-    await locks.acquireAll(names);
-    await locks.semaphore("other", { permits: 3 }).acquire({ weight: 2 });
-
-    const listed = (await listPages(locks, { prefix: "report-", limit: 10 })).flat();
-    const surveyed = (await everyPage((from) => survey(store, kind, { limit: 10, ...from }))).flat();
-    const held = listed.filter((lock) => lock.held).map(({ name }) => name);
-    expect([...new Set(held)].sort()).toEqual(names);
-    expect(Object.fromEntries(surveyed.map(({ name, used }) => [name, used]))).toEqual({
-      ...Object.fromEntries(names.map((name) => [name, 1])),
-      other: 2,
+describe.each(Object.entries(stores))(
+  "a database that restricts scripts to their declared keys, using %s",
+  (kind, storeOf) => {
+    let gateway: Gateway;
+    beforeEach(async () => {
+      gateway = await startGateway({ port: 0, tokens: token, strictKeyLocking: true });
     });
-  });
-});
+    afterEach(() => gateway.close());
+
+    test("list() and survey() return every lock across pages", async () => {
+      const store = storeOf(gateway.url);
+      const locks = createLocks({ store, namespace: kind });
+      const names = Array.from({ length: 30 }, (_, i) => `report-${10 + i}`);
+      await locks.acquireAll(names);
+      await locks.semaphore("other", { permits: 3 }).acquire({ weight: 2 });
+
+      const listed = (await listPages(locks, { prefix: "report-", limit: 10 })).flat();
+      const surveyed = (await everyPage((from) => survey(store, kind, { limit: 10, ...from }))).flat();
+      const held = listed.filter((lock) => lock.held).map(({ name }) => name);
+      expect([...new Set(held)].sort()).toEqual(names);
+      expect(Object.fromEntries(surveyed.map(({ name, used }) => [name, used]))).toEqual({
+        ...Object.fromEntries(names.map((name) => [name, 1])),
+        other: 2,
+      });
+    });
+  },
+);
 
 /** Counts rejected keys, since a rejection would make the store continue without key locking. */
 function countingRefusals() {

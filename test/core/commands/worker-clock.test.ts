@@ -37,15 +37,18 @@ onEveryEngine("in a deployed Worker, whose clock stops during CPU work", (fixtur
     expect(await locks.request(fixture.name(), () => "done")).toBe("done");
   });
 
-  it.each([false, true])("tryAcquire rejects within the TTL if the database doesn't respond (abort ignored: %s)", async (ignoreAbort) => {
-    const { locks, compute, network } = worker();
-    network.fail({ action: "hang", times: Number.POSITIVE_INFINITY, ignoreAbort });
-    compute(20_000);
-    const started = Date.now();
-    await expect(locks.tryAcquire(fixture.name(), { ttlMs: 6000 })).rejects.toMatchObject({
-      code: "unavailable",
-    });
-    expect(Date.now() - started).toBeLessThan(6000);
-    network.clear();
-  });
+  it.each([false, true])(
+    "tryAcquire rejects within the TTL if the database doesn't respond (abort ignored: %s)",
+    async (ignoreAbort) => {
+      const { locks, compute, network } = worker();
+      network.fail({ action: "hang", times: Number.POSITIVE_INFINITY, ignoreAbort });
+      compute(20_000);
+      const started = Date.now();
+      await expect(locks.tryAcquire(fixture.name(), { ttlMs: 6000 })).rejects.toMatchObject({
+        code: "unavailable",
+      });
+      expect(Date.now() - started).toBeLessThan(6000);
+      network.clear();
+    },
+  );
 });

@@ -99,15 +99,18 @@ for (const { title, lockCount, write, values } of [update, transaction(1), trans
     }
 
     describe("when a lease is no longer held", () => {
-      it.each([0, -1])("writes nothing and releases any other locks if the lock at index %i was force-released", async (at) => {
-        const { names, key } = scene();
-        const { locks, network } = await client();
-        network.fail({ action: "duplicate", when: isWrite });
-        const late = write({ locks, names, key, meanwhile: () => forceRelease(names.at(at)) });
-        await expect(late).rejects.toMatchObject({ code: "lost", reason: "taken" });
-        expect(await read(key)).toBeNull();
-        expect(await listHolders(names)).toEqual([]);
-      });
+      it.each([0, -1])(
+        "writes nothing and releases any other locks if the lock at index %i was force-released",
+        async (at) => {
+          const { names, key } = scene();
+          const { locks, network } = await client();
+          network.fail({ action: "duplicate", when: isWrite });
+          const late = write({ locks, names, key, meanwhile: () => forceRelease(names.at(at)) });
+          await expect(late).rejects.toMatchObject({ code: "lost", reason: "taken" });
+          expect(await read(key)).toBeNull();
+          expect(await listHolders(names)).toEqual([]);
+        },
+      );
 
       it.each(["once", "twice"])(
         "writes nothing if the lease expires while the write is in flight and the write arrives %s",
@@ -187,7 +190,12 @@ for (const { title, lockCount, write, values } of [update, transaction(1), trans
       ["an exceeded quota", "refused: null", refuse(USED_UP), undefined],
       ["an out-of-memory error", "refused: null", refuse("OOM command not allowed"), undefined],
       ["a revoked token", "unauthorized: null", refuse("Unauthorized", 401), undefined],
-      ["a lost reply, then an exceeded quota", "unknown-outcome: mine", afterRunning(breakOff), refuse(USED_UP)],
+      [
+        "a lost reply, then an exceeded quota",
+        "unknown-outcome: mine",
+        afterRunning(breakOff),
+        refuse(USED_UP),
+      ],
       [
         "an unknown command in the script",
         "unknown-outcome: mine",

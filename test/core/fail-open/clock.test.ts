@@ -98,11 +98,16 @@ onEveryEngine("lockedIfPossible with a stale clock or a blocked thread", (f) => 
     ["immediately", Number.POSITIVE_INFINITY, 3],
     ["immediately, and the store doesn't retry", Number.POSITIVE_INFINITY, 0],
     ["in steps", 50, 3],
-  ])("reports a held lock as timeout, not an outage, if a Worker's stale clock catches up %s", async (_, stepMs, retries) => {
-    const name = await heldName();
-    for (const ms of DURATIONS_MS)
-      expect(await outcomeOver(afterComputing(ms, stepMs), name, retries), `after ${ms} ms`).toBe("timeout");
-  });
+  ])(
+    "reports a held lock as timeout, not an outage, if a Worker's stale clock catches up %s",
+    async (_, stepMs, retries) => {
+      const name = await heldName();
+      for (const ms of DURATIONS_MS)
+        expect(await outcomeOver(afterComputing(ms, stepMs), name, retries), `after ${ms} ms`).toBe(
+          "timeout",
+        );
+    },
+  );
 
   it("rejects in a Worker whose clock never catches up", async () => {
     expect(await outcomeOver(afterComputing(1e9, 50), f.name())).toBe("unavailable");

@@ -98,14 +98,17 @@ onEveryEngine("lockedIfPossible options and callback", (f) => {
     expect(work).toHaveBeenCalledOnce();
   });
 
-  it.each(["with", "without"])("doesn't rerun a callback that throws an outage error while running %s a lease", async (mode) => {
-    const { locks, network } = f.client();
-    if (mode === "without") disconnect(network);
-    const error = new HoldfastError("refused", "another database is out of quota", { reason: "quota" });
-    const work = vi.fn(() => Promise.reject(error));
-    await expect(lockedIfPossible(locks, f.name(), work)).rejects.toBe(error);
-    expect(work).toHaveBeenCalledOnce();
-  });
+  it.each(["with", "without"])(
+    "doesn't rerun a callback that throws an outage error while running %s a lease",
+    async (mode) => {
+      const { locks, network } = f.client();
+      if (mode === "without") disconnect(network);
+      const error = new HoldfastError("refused", "another database is out of quota", { reason: "quota" });
+      const work = vi.fn(() => Promise.reject(error));
+      await expect(lockedIfPossible(locks, f.name(), work)).rejects.toBe(error);
+      expect(work).toHaveBeenCalledOnce();
+    },
+  );
 
   it("rejects invalid arguments before sending a request", async () => {
     const [{ locks, network }, work] = [f.client(), vi.fn()];

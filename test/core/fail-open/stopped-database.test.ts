@@ -31,11 +31,14 @@ onEveryEngine("lockedIfPossible on a database that Upstash has suspended", (f) =
 
   describe.each(STOPPED)("%s", (error) => {
     describe.each(Object.entries(HTTP_STORES))("over %s", (_, create) => {
-      it.each([200, 400, 401, 402, 403, 413, 429, 503])("runs without a lease if the error comes with HTTP %i", async (status) => {
-        vi.stubGlobal("fetch", async () => Response.json({ error }, { status }));
-        onTestFinished(() => void vi.unstubAllGlobals());
-        await expectOutage(create());
-      });
+      it.each([200, 400, 401, 402, 403, 413, 429, 503])(
+        "runs without a lease if the error comes with HTTP %i",
+        async (status) => {
+          vi.stubGlobal("fetch", async () => Response.json({ error }, { status }));
+          onTestFinished(() => void vi.unstubAllGlobals());
+          await expectOutage(create());
+        },
+      );
     });
 
     it("runs without a lease if the error comes over TCP", async () => {

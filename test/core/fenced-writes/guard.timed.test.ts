@@ -198,15 +198,18 @@ onEveryEngine("fenced writes: keys that hold unexpected data", (f) => {
   const mismatch = { code: "kind-mismatch" };
   const guard = () => createGuard({ store: restStore({ url: f.gateway.url, token: TOKEN }) });
 
-  it.each(foreign)("rejects with kind-mismatch and changes nothing if the value's key holds a %s", async (_, put) => {
-    const key = f.name();
-    await f.gateway.command(...put(key));
-    const before = await f.gateway.command("DUMP", key);
-    await expect(guard().set(key, "a", { fence: 1 })).rejects.toMatchObject(mismatch);
-    await expect(guard().delete(key, { fence: 1 })).rejects.toMatchObject(mismatch);
-    expect(await f.gateway.command("DUMP", key)).toEqual(before);
-    expect(await f.gateway.command("EXISTS", `{${key}}:fence`)).toBe(0);
-  });
+  it.each(foreign)(
+    "rejects with kind-mismatch and changes nothing if the value's key holds a %s",
+    async (_, put) => {
+      const key = f.name();
+      await f.gateway.command(...put(key));
+      const before = await f.gateway.command("DUMP", key);
+      await expect(guard().set(key, "a", { fence: 1 })).rejects.toMatchObject(mismatch);
+      await expect(guard().delete(key, { fence: 1 })).rejects.toMatchObject(mismatch);
+      expect(await f.gateway.command("DUMP", key)).toEqual(before);
+      expect(await f.gateway.command("EXISTS", `{${key}}:fence`)).toBe(0);
+    },
+  );
 
   it.each([...foreign, ["text", (key: string) => ["SET", key, "not a fence"]] as const])(
     "rejects with kind-mismatch and writes nothing if the fencing token's key holds a %s value",

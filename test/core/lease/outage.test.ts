@@ -56,23 +56,26 @@ onEveryEngine("P15 a renewed lease", (fixture) => {
     await locks.close();
   });
 
-  it.each([7000, 7250, 7500, 7750])("survives a read-only period in which each error takes a full round trip (TTL: %i ms)", async (ttlMs) => {
-    const roundTripMs = 400;
-    let isReadOnly = false;
-    const { locks } = await fixture.warmClient({
-      async fetch(...request) {
-        const send = isReadOnly ? readOnly : fetch;
-        await sleep(roundTripMs);
-        return send(...request);
-      },
-    });
-    const lease = await locks.acquire(fixture.name(), { ttlMs, renew: true });
-    isReadOnly = true;
-    await sleep(lease.remainingMs() - 1000 - roundTripMs);
-    isReadOnly = false;
-    await sleep(2500);
-    expect(await lease.release()).toBe("released");
-  });
+  it.each([7000, 7250, 7500, 7750])(
+    "survives a read-only period in which each error takes a full round trip (TTL: %i ms)",
+    async (ttlMs) => {
+      const roundTripMs = 400;
+      let isReadOnly = false;
+      const { locks } = await fixture.warmClient({
+        async fetch(...request) {
+          const send = isReadOnly ? readOnly : fetch;
+          await sleep(roundTripMs);
+          return send(...request);
+        },
+      });
+      const lease = await locks.acquire(fixture.name(), { ttlMs, renew: true });
+      isReadOnly = true;
+      await sleep(lease.remainingMs() - 1000 - roundTripMs);
+      isReadOnly = false;
+      await sleep(2500);
+      expect(await lease.release()).toBe("released");
+    },
+  );
 
   it("stays held after an outage, even with 200 failed calls waiting for cleanup", async () => {
     const roundTripMs = 80;

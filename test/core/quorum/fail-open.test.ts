@@ -62,9 +62,12 @@ onNodes("lockedIfPossible on a quorum", 3, (f) => {
     ["responding with Retry-After or down", paused, down, "unavailable"],
     ["rejecting the credentials", status(401), status(401), "unauthorized"],
     ["rejecting the credentials or down", status(401), down, "unavailable"],
-  ])("rejects instead of running without the lock if a majority of nodes is %s", async (_, first, second, code) => {
-    expect(await outcomeOf(withFaults(first, second), f.name(), PATIENT)).toBe(code);
-  });
+  ])(
+    "rejects instead of running without the lock if a majority of nodes is %s",
+    async (_, first, second, code) => {
+      expect(await outcomeOf(withFaults(first, second), f.name(), PATIENT)).toBe(code);
+    },
+  );
 
   it("rejects with unavailable if the quorum was never initialized", async () => {
     expect(await outcomeOf(f.client({ namespace: "new" }).locks, f.name(), PATIENT)).toBe("unavailable");

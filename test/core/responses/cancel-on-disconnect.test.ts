@@ -50,14 +50,17 @@ onEveryEngine("lockedResponse with cancelOnDisconnect", (f) => {
     ["resolves", async () => {}],
     ["rejects", () => Promise.reject(new Error("already closed"))],
     ["never settles", () => new Promise(() => {})],
-  ])("releases the lock before body.cancel() resolves if the source stream's cancel() %s", async (_, cleanUp) => {
-    const { open, cancel, isHeld } = createFeed(cleanUp);
-    const began = Date.now();
-    await (await open()).body?.cancel("gone");
-    expect(await isHeld()).toBe(false);
-    expect(Date.now() - began).toBeLessThan(6000);
-    expect(cancel).toHaveBeenCalledExactlyOnceWith("gone");
-  });
+  ])(
+    "releases the lock before body.cancel() resolves if the source stream's cancel() %s",
+    async (_, cleanUp) => {
+      const { open, cancel, isHeld } = createFeed(cleanUp);
+      const began = Date.now();
+      await (await open()).body?.cancel("gone");
+      expect(await isHeld()).toBe(false);
+      expect(Date.now() - began).toBeLessThan(6000);
+      expect(cancel).toHaveBeenCalledExactlyOnceWith("gone");
+    },
+  );
 
   it("errors the body after an abort, so that a reader can't mistake it for complete", async () => {
     const { open, client } = createFeed();
@@ -108,14 +111,17 @@ onEveryEngine("lockedResponse with cancelOnDisconnect", (f) => {
     await expect(response.text()).rejects.toThrow(LockLostError);
   });
 
-  it.each([{}, { cancelOnDisconnect: false }])("keeps the lock and the source stream after a disconnect if the options are %j", async (given) => {
-    const { permits, client, respond, cancel, isHeld } = createFeed();
-    const response = await lockedResponse(permits, { ...given, signal: client.signal }, respond);
-    client.abort();
-    await response.body?.cancel();
-    await advance(60_000);
-    expect([cancel.mock.calls, await isHeld()]).toEqual([[], true]);
-  });
+  it.each([{}, { cancelOnDisconnect: false }])(
+    "keeps the lock and the source stream after a disconnect if the options are %j",
+    async (given) => {
+      const { permits, client, respond, cancel, isHeld } = createFeed();
+      const response = await lockedResponse(permits, { ...given, signal: client.signal }, respond);
+      client.abort();
+      await response.body?.cancel();
+      await advance(60_000);
+      expect([cancel.mock.calls, await isHeld()]).toEqual([[], true]);
+    },
+  );
 
   it("rejects a non-boolean cancelOnDisconnect before sending a request", async () => {
     const send = vi.fn();

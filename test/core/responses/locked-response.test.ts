@@ -125,14 +125,17 @@ onEveryEngine("lockedResponse", (f) => {
   it.each([
     { chunks: 15, staysHeld: false },
     { chunks: 100, staysHeld: true },
-  ])("buffers at most about 1 MB ahead of the reader for a body of $chunks 64 KB chunks", async ({ chunks, staysHeld }) => {
-    const [name, { source, respond }] = [f.name(), eager(chunks)];
-    const response = await lockedResponse(f.client().locks, name, respond);
-    await sleep(1000);
-    expect(await isHeld(name)).toBe(staysHeld);
-    expect(source.pulls).toBeLessThanOrEqual(17);
-    expect((await response.arrayBuffer()).byteLength).toBe(chunks * CHUNK_BYTES);
-  });
+  ])(
+    "buffers at most about 1 MB ahead of the reader for a body of $chunks 64 KB chunks",
+    async ({ chunks, staysHeld }) => {
+      const [name, { source, respond }] = [f.name(), eager(chunks)];
+      const response = await lockedResponse(f.client().locks, name, respond);
+      await sleep(1000);
+      expect(await isHeld(name)).toBe(staysHeld);
+      expect(source.pulls).toBeLessThanOrEqual(17);
+      expect((await response.arrayBuffer()).byteLength).toBe(chunks * CHUNK_BYTES);
+    },
+  );
 
   it("doesn't starve timers while draining a canceled body whose chunks are always ready", async () => {
     const [name, { source, respond }] = [f.name(), eager(1000)];

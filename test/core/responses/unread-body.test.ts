@@ -46,16 +46,19 @@ onEveryEngine("a lockedResponse body that nobody reads", (f) => {
     expect(await isHeld()).toBe(false);
   });
 
-  it.each([0, 30_000])("is drained and discarded if it exceeds the buffer limit and the signal aborts after %i ms", async (ms) => {
-    const client = new AbortController();
-    const { response, source, isHeld } = await start(100, MB, { signal: client.signal });
-    await advance(ms);
-    client.abort();
-    await advance(15_000);
-    expect([await isHeld(), source.pulls]).toEqual([false, 101]);
-    expect(source.cancel).not.toHaveBeenCalled();
-    await expect(response.text()).rejects.toBe(client.signal.reason);
-  });
+  it.each([0, 30_000])(
+    "is drained and discarded if it exceeds the buffer limit and the signal aborts after %i ms",
+    async (ms) => {
+      const client = new AbortController();
+      const { response, source, isHeld } = await start(100, MB, { signal: client.signal });
+      await advance(ms);
+      client.abort();
+      await advance(15_000);
+      expect([await isHeld(), source.pulls]).toEqual([false, 101]);
+      expect(source.cancel).not.toHaveBeenCalled();
+      await expect(response.text()).rejects.toBe(client.signal.reason);
+    },
+  );
 
   it("stays readable after the signal aborts if it fits within the buffer limit", async () => {
     const timeout = new AbortController();

@@ -111,11 +111,14 @@ describe("durableObjectStore", () => {
   it.each([
     overloaded("Durable Object storage operation exceeded timeout which caused object to be reset"),
     new Error("Handler does not export a fetch() function"),
-  ])("includes the original message in the errors of consecutive calls if fetch rejects with %s", async (error) => {
-    const locks = locksOver(() => Promise.reject(error));
-    await expect(locks.inspect("invoice")).rejects.toThrow(error.message);
-    await expect(locks.inspect("invoice")).rejects.toThrow(error.message);
-  });
+  ])(
+    "includes the original message in the errors of consecutive calls if fetch rejects with %s",
+    async (error) => {
+      const locks = locksOver(() => Promise.reject(error));
+      await expect(locks.inspect("invoice")).rejects.toThrow(error.message);
+      await expect(locks.inspect("invoice")).rejects.toThrow(error.message);
+    },
+  );
 
   it("includes the body of the development server's 503 response in the error", async () => {
     const locks = locksOver(async () => new Response('Worker "shop-locks" not found.', { status: 503 }));

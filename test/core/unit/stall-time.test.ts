@@ -55,21 +55,21 @@ function inWorker(behindMs: number, stepMs: number, jitter = 128) {
 it.each([
   ["in one jump", Number.POSITIVE_INFINITY],
   ["in steps", 50],
-])(
-  "a request succeeds in a Worker whose clock lags by 25 seconds and catches up %s",
-  async (_, stepMs) => {
-    expect(await inWorker(25_000, stepMs).run()).toBe(1);
-  },
-);
+])("a request succeeds in a Worker whose clock lags by 25 seconds and catches up %s", async (_, stepMs) => {
+  expect(await inWorker(25_000, stepMs).run()).toBe(1);
+});
 
 it.each([
   { waitMs: 0, jitter: 0 },
   { waitMs: 0, jitter: 255 },
   { waitMs: 10_000, jitter: 128 },
-])("a request succeeds in a Worker whose clock lags by any amount up to 30 seconds: %j", async ({ waitMs, jitter }) => {
-  for (let behindMs = 0; behindMs <= 30_000; behindMs += ROUND_TRIP_MS)
-    await expect(inWorker(behindMs, 50, jitter).run(waitMs), `after ${behindMs} ms`).resolves.toBe(1);
-});
+])(
+  "a request succeeds in a Worker whose clock lags by any amount up to 30 seconds: %j",
+  async ({ waitMs, jitter }) => {
+    for (let behindMs = 0; behindMs <= 30_000; behindMs += ROUND_TRIP_MS)
+      await expect(inWorker(behindMs, 50, jitter).run(waitMs), `after ${behindMs} ms`).resolves.toBe(1);
+  },
+);
 
 it("a request rejects with unavailable within 10 attempts if the Worker's clock never catches up", async () => {
   const { run, requests } = inWorker(1e9, 50);

@@ -41,9 +41,12 @@ onEveryEngine("P7 recovery after a holder and its waiters crash together", (f) =
   // On a shared machine, hundreds of waiters would take longer than a claim window.
   const many = inject("time") === "virtual" ? 450 : 30;
 
-  it.each([5, 12, many])("takes less than 2 * claimMs after the lease expires, with %i waiters from one client", async (waitersEach) => {
-    expect(await delayBehind(f, notified, { clients: 1, waitersEach })).toBeLessThan(2 * CLAIM_MS);
-  });
+  it.each([5, 12, many])(
+    "takes less than 2 * claimMs after the lease expires, with %i waiters from one client",
+    async (waitersEach) => {
+      expect(await delayBehind(f, notified, { clients: 1, waitersEach })).toBeLessThan(2 * CLAIM_MS);
+    },
+  );
 
   it("takes less than 2 * claimMs after the lease expires if the waiters poll", async () => {
     expect(await delayBehind(f, polls, { clients: 1, waitersEach: many / 2 })).toBeLessThan(2 * CLAIM_MS);

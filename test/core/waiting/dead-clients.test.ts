@@ -40,30 +40,33 @@ onEveryWay("P7 crashed waiters", (fixture, client, way) => {
     expect(delay).toBeLessThan(CLAIM_MS + SLACK_MS);
   });
 
-  it.each([2, 10, 40])("P7 %i crashed waiters delay the next live waiter only slightly longer than one does", async (count) => {
-    const { name, holder } = await heldName(fixture);
-    const before = await channels(fixture);
-    const { fetch, die } = killableNetwork();
-    const doomed = () => client({ fetch }).locks.acquire(name, PATIENT);
-    await enqueue(fixture, name, times(count, doomed));
-    const theirs = await vi.waitFor(async () => {
-      if (way === "polling") return [];
-      const opened = [...(await channels(fixture))].filter((channel) => !before.has(channel));
-      expect(opened.length).toBeGreaterThanOrEqual(count);
-      return opened;
-    });
-    const next = await enqueue(fixture, name, [() => client().locks.acquire(name, PATIENT)]);
-    die();
-    await vi.waitFor(async () => {
-      const open = await channels(fixture);
-      expect(theirs.filter((channel) => open.has(channel))).toEqual([]);
-    });
-    const delay = await delayOf(fixture, holder, next);
-    // Without notifications, the waiter polls at most half a claim window after the grant.
-    const least = way === "woken" ? CLAIM_MS : CLAIM_MS * 1.75;
-    expect(delay).toBeGreaterThanOrEqual(least - 1);
-    expect(delay).toBeLessThan(least + CLAIM_MS * 0.7 + SLACK_MS);
-  });
+  it.each([2, 10, 40])(
+    "P7 %i crashed waiters delay the next live waiter only slightly longer than one does",
+    async (count) => {
+      const { name, holder } = await heldName(fixture);
+      const before = await channels(fixture);
+      const { fetch, die } = killableNetwork();
+      const doomed = () => client({ fetch }).locks.acquire(name, PATIENT);
+      await enqueue(fixture, name, times(count, doomed));
+      const theirs = await vi.waitFor(async () => {
+        if (way === "polling") return [];
+        const opened = [...(await channels(fixture))].filter((channel) => !before.has(channel));
+        expect(opened.length).toBeGreaterThanOrEqual(count);
+        return opened;
+      });
+      const next = await enqueue(fixture, name, [() => client().locks.acquire(name, PATIENT)]);
+      die();
+      await vi.waitFor(async () => {
+        const open = await channels(fixture);
+        expect(theirs.filter((channel) => open.has(channel))).toEqual([]);
+      });
+      const delay = await delayOf(fixture, holder, next);
+      // Without notifications, the waiter polls at most half a claim window after the grant.
+      const least = way === "woken" ? CLAIM_MS : CLAIM_MS * 1.75;
+      expect(delay).toBeGreaterThanOrEqual(least - 1);
+      expect(delay).toBeLessThan(least + CLAIM_MS * 0.7 + SLACK_MS);
+    },
+  );
 });
 
 onEveryEngine("P7 many crashed waiters", (fixture) => {

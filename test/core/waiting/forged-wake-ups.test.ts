@@ -67,15 +67,18 @@ onEveryEngine("P1 forged notifications", (fixture) => {
     ["300,000 years", (now: number) => `${now} 9999999999999999`],
     ["claimMs starting in the year 5138", () => `99999999999999 ${CLAIM_MS}`],
     ["300,000 years starting in the year 318857", () => "9999999999999999 9999999999999999"],
-  ])("P1 a waiter with a short TTL trusts a forged grant for at most that TTL, if the grant claims to last %s", async (_, times) => {
-    const { name, holder, waiting, nonce, publish } = await scene({ ttlMs: CLAIM_MS });
-    await publish(`granted ${nonce} ${holder.fence + 1} ${times(Date.now())}`);
-    const lease = await waiting;
-    expect(lease.remainingMs()).toBeLessThanOrEqual(CLAIM_MS);
-    await eventually(() => lease.signal.aborted, true);
-    expect((await readState(fixture, name)).holders).toMatchObject([{ fence: holder.fence }]);
-    await holder.release();
-  });
+  ])(
+    "P1 a waiter with a short TTL trusts a forged grant for at most that TTL, if the grant claims to last %s",
+    async (_, times) => {
+      const { name, holder, waiting, nonce, publish } = await scene({ ttlMs: CLAIM_MS });
+      await publish(`granted ${nonce} ${holder.fence + 1} ${times(Date.now())}`);
+      const lease = await waiting;
+      expect(lease.remainingMs()).toBeLessThanOrEqual(CLAIM_MS);
+      await eventually(() => lease.signal.aborted, true);
+      expect((await readState(fixture, name)).holders).toMatchObject([{ fence: holder.fence }]);
+      await holder.release();
+    },
+  );
 
   it("P1 a waiter whose TTL exceeds claimMs detects a forged grant when it confirms with the server", async () => {
     const { holder, waiter, waiting, nonce, publish, settled } = await scene();

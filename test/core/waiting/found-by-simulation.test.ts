@@ -80,14 +80,17 @@ onEveryEngine("regressions found by simulation", (fixture) => {
   it.each([
     ["is about to expire", { ttlMs: 80 }],
     ["has a short lock delay", { ttlMs: 500, lockDelayMs: 80 }],
-  ])("a waiter with a low maxRequests promptly gets the lock of a crashed holder whose lease %s", async (_, options) => {
-    const name = fixture.name();
-    await fixture.client().locks.acquire(name, options);
-    const started = performance.now();
-    const lease = await polling(fixture).locks.acquire(name, { waitMs: 60_000, maxRequests: 6 });
-    expect(performance.now() - started).toBeLessThan(10_000);
-    await lease.release();
-  });
+  ])(
+    "a waiter with a low maxRequests promptly gets the lock of a crashed holder whose lease %s",
+    async (_, options) => {
+      const name = fixture.name();
+      await fixture.client().locks.acquire(name, options);
+      const started = performance.now();
+      const lease = await polling(fixture).locks.acquire(name, { waitMs: 60_000, maxRequests: 6 });
+      expect(performance.now() - started).toBeLessThan(10_000);
+      await lease.release();
+    },
+  );
 
   it.each([
     [10, 10_000],

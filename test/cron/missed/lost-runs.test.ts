@@ -135,21 +135,27 @@ onEveryEngine("reporting missed cron runs", (f) => {
         ["slow slow runs runs", ["0 never, 1 never"]],
         ["slow cut runs", ["0 never, 1 abandoned"]],
         ["runs none fails slow runs", ["1 never", "2 failed, 3 never"]],
-      ])("reports each failed, abandoned, or never-run time once for the delivery sequence '%s'", async (fates, reports) => {
-        expect(await newJob().play(fates, optionsOf)).toEqual(reports);
-      });
+      ])(
+        "reports each failed, abandoned, or never-run time once for the delivery sequence '%s'",
+        async (fates, reports) => {
+          expect(await newJob().play(fates, optionsOf)).toEqual(reports);
+        },
+      );
 
       it.each([
         ["cut runs", ["121 abandoned"]],
         ["cut none runs", ["121 abandoned", "122 never"]],
         ["cut none cut runs", ["121 abandoned", "123 abandoned"]],
-      ])("keeps the newest failures within the 100-entry limit after 120 missed times and then '%s'", async (fates, newest) => {
-        const reports = await newJob().play(`runs ${"none ".repeat(120)}${fates}`, optionsOf);
-        const times = reports.flatMap((report) => report.split(", "));
-        expect(times).toHaveLength(100);
-        expect(times[0]).toBe("1 never");
-        expect(times.slice(-newest.length)).toEqual(newest);
-      });
+      ])(
+        "keeps the newest failures within the 100-entry limit after 120 missed times and then '%s'",
+        async (fates, newest) => {
+          const reports = await newJob().play(`runs ${"none ".repeat(120)}${fates}`, optionsOf);
+          const times = reports.flatMap((report) => report.split(", "));
+          expect(times).toHaveLength(100);
+          expect(times[0]).toBe("1 never");
+          expect(times.slice(-newest.length)).toEqual(newest);
+        },
+      );
     });
 
     it("onMissed doesn't report times from before the schedule changed", async () => {
@@ -177,13 +183,16 @@ onEveryEngine("reporting missed cron runs", (f) => {
     it.each([
       [2, "1 never, 3 never"],
       [3, "1 never, 2 never"],
-    ])("onMissed reports the remaining missed times if occurrence %i runs late after a rolled-back start", async (n, report) => {
-      const { play, deliver, reports } = newJob();
-      await play("runs none none slow");
-      await deliver(n, "runs");
-      await deliver(4, "runs");
-      expect(reports).toEqual([report]);
-    });
+    ])(
+      "onMissed reports the remaining missed times if occurrence %i runs late after a rolled-back start",
+      async (n, report) => {
+        const { play, deliver, reports } = newJob();
+        await play("runs none none slow");
+        await deliver(n, "runs");
+        await deliver(4, "runs");
+        expect(reports).toEqual([report]);
+      },
+    );
 
     it.each([1, 2, 3])(
       "running missed occurrence %i of 4 late leaves the other three missed and the job overdue",

@@ -43,9 +43,12 @@ onEveryEngine("a cron job that runs longer than its schedule's interval", (f) =>
     return Promise.all(endings);
   }
 
-  it.each(["Vercel", "Cloudflare"] as const)("doesn't build a backlog on %s, because a waiting delivery gives up when the next one is due", async (platform) => {
-    expect(await deliverFourMinutes(platform)).toEqual(["done", "gave way at 2", "gave way at 3", "done"]);
-  });
+  it.each(["Vercel", "Cloudflare"] as const)(
+    "doesn't build a backlog on %s, because a waiting delivery gives up when the next one is due",
+    async (platform) => {
+      expect(await deliverFourMinutes(platform)).toEqual(["done", "gave way at 2", "gave way at 3", "done"]);
+    },
+  );
 
   it("runs every delivery if waitMs is long enough", async () => {
     expect(await deliverFourMinutes("Vercel", { waitMs: 10 * MINUTE_MS })).toEqual(Array(4).fill("done"));

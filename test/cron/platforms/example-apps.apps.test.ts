@@ -222,14 +222,17 @@ describe("the example cron jobs", { timeout: 60_000 }, () => {
     expect((await cron().history("report")).map(({ host }) => host)).toContain("lambda");
   });
 
-  it.each(["node-cron", "croner"])("the %s job runs each one-second occurrence once across two processes, without overlap", async (scheduler) => {
-    const file = await bundle(`schedulers/src/${scheduler}.ts`);
-    const children = [0, 1].map(() => start(process.execPath, [file]));
-    await vi.waitFor(() => expect(distinct()).toBeGreaterThanOrEqual(4), { timeout: 20_000, interval: 50 });
-    for (const child of children) child.kill("SIGKILL");
-    await Promise.all(children.map((child) => once(child, "exit")));
-    expectOnceEach();
-    for (const time of reports) expect(time).toMatch(/\.000Z$/);
-    expect(mostAtOnce).toBe(1);
-  });
+  it.each(["node-cron", "croner"])(
+    "the %s job runs each one-second occurrence once across two processes, without overlap",
+    async (scheduler) => {
+      const file = await bundle(`schedulers/src/${scheduler}.ts`);
+      const children = [0, 1].map(() => start(process.execPath, [file]));
+      await vi.waitFor(() => expect(distinct()).toBeGreaterThanOrEqual(4), { timeout: 20_000, interval: 50 });
+      for (const child of children) child.kill("SIGKILL");
+      await Promise.all(children.map((child) => once(child, "exit")));
+      expectOnceEach();
+      for (const time of reports) expect(time).toMatch(/\.000Z$/);
+      expect(mostAtOnce).toBe(1);
+    },
+  );
 });

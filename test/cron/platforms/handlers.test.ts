@@ -195,19 +195,22 @@ onEveryEngine("cron platform handlers", (f) => {
     it.each([
       [FULL, 55],
       ["0 6,18 * * *", 14],
-    ])("after a manual run, still lets schedule %s be %i minutes late before reporting it as missed", async (schedule, minutes) => {
-      const [job, six] = [f.name(), tomorrowAtSix()];
-      const route = vercelCron(job, () => {}, { schedule });
-      const state = async () => (await cronClient(f).cron.status({ prefix: job })).jobs[0]?.state;
-      await goTo(six);
-      await route(vercelRequest(schedule));
-      await goTo(six + 20 * HOUR_MS);
-      await route(vercelRequest());
-      await goTo(six + DAY_MS + minutes * MINUTE_MS);
-      expect(await state()).toBe("succeeded");
-      await work(10 * MINUTE_MS);
-      expect(await state()).toBe("missed");
-    });
+    ])(
+      "after a manual run, still lets schedule %s be %i minutes late before reporting it as missed",
+      async (schedule, minutes) => {
+        const [job, six] = [f.name(), tomorrowAtSix()];
+        const route = vercelCron(job, () => {}, { schedule });
+        const state = async () => (await cronClient(f).cron.status({ prefix: job })).jobs[0]?.state;
+        await goTo(six);
+        await route(vercelRequest(schedule));
+        await goTo(six + 20 * HOUR_MS);
+        await route(vercelRequest());
+        await goTo(six + DAY_MS + minutes * MINUTE_MS);
+        expect(await state()).toBe("succeeded");
+        await work(10 * MINUTE_MS);
+        expect(await state()).toBe("missed");
+      },
+    );
 
     it("runs a daily job each day even if Vercel's free plan triggers it earlier in the scheduled hour", async () => {
       const [six, ran] = [tomorrowAtSix(), [] as unknown[]];
@@ -223,19 +226,22 @@ onEveryEngine("cron platform handlers", (f) => {
     it.each([
       ["*/2 * * * *", "early", 2 * MINUTE_MS],
       ["* * * * *", "in the last second of its minute", MINUTE_MS],
-    ])("assigns each delivery of %s to its own scheduled time, even if it arrives %s", async (schedule, _, intervalMs) => {
-      const at = tomorrowAtSix();
-      const fn = vi.fn();
-      const route = vercelCron(f.name(), fn);
-      for (const ms of [0, 2 * MINUTE_MS - 300]) {
-        await goTo(at + ms);
-        await route(vercelRequest(schedule));
-      }
-      expect(fn.mock.calls.map(([run]) => run.scheduledAt)).toEqual([
-        new Date(at),
-        new Date(at + intervalMs),
-      ]);
-    });
+    ])(
+      "assigns each delivery of %s to its own scheduled time, even if it arrives %s",
+      async (schedule, _, intervalMs) => {
+        const at = tomorrowAtSix();
+        const fn = vi.fn();
+        const route = vercelCron(f.name(), fn);
+        for (const ms of [0, 2 * MINUTE_MS - 300]) {
+          await goTo(at + ms);
+          await route(vercelRequest(schedule));
+        }
+        expect(fn.mock.calls.map(([run]) => run.scheduledAt)).toEqual([
+          new Date(at),
+          new Date(at + intervalMs),
+        ]);
+      },
+    );
 
     it("runs once for each path that is called at the same time with the same expression", async () => {
       await goTo(tomorrowAtSix());

@@ -160,16 +160,19 @@ onEveryEngine("cron.run called at a time that doesn't match the schedule", (f) =
     ["0 9-17 * * *", Array.from({ length: 9 }, (_, i) => `${String(i + 13).padStart(2, "0")}:00:01`)],
     ["0 6,8,9 * * *", ["11:00:01", "13:00:01", "14:00:01"]],
     ["*/30 9,10 * * *", ["19:00:01", "19:30:01", "20:00:01", "20:30:01"]],
-  ])("runs %s without a timeZone once at each of %s and skips duplicates from a second machine", async (schedule, times) => {
-    const job = f.name();
-    for (const time of times) {
-      expect(await startWithoutZone(job, schedule, `2026-11-24T${time}Z`), time).toMatchObject({
-        outcome: "ran",
-      });
-      const twice = await startWithoutZone(job, schedule, `2026-11-24T${time.replace(/1$/, "4")}Z`);
-      expect(twice, time).toMatchObject({ outcome: "skipped", why: "succeeded" });
-    }
-  });
+  ])(
+    "runs %s without a timeZone once at each of %s and skips duplicates from a second machine",
+    async (schedule, times) => {
+      const job = f.name();
+      for (const time of times) {
+        expect(await startWithoutZone(job, schedule, `2026-11-24T${time}Z`), time).toMatchObject({
+          outcome: "ran",
+        });
+        const twice = await startWithoutZone(job, schedule, `2026-11-24T${time.replace(/1$/, "4")}Z`);
+        expect(twice, time).toMatchObject({ outcome: "skipped", why: "succeeded" });
+      }
+    },
+  );
 
   it("runs a daily job without a timeZone every day across the scheduler's daylight saving changes", async () => {
     const job = f.name();

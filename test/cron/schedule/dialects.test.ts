@@ -120,16 +120,19 @@ function due(expression: string, options: Parameters<typeof parseSchedule>[1], c
 }
 
 describe.each(Object.entries(SERVICES))("parseSchedule with expressions for %s", (_, [dialect, rows]) => {
-  it.each(rows)("%s produces the documented run times", (expression = "", expected = "", timeZone = undefined) => {
-    const count = expected.split(" ").length;
-    expect(due(expression, { dialect, timeZone }, count)).toBe(expected);
-    const schedule = parseSchedule(expression, { dialect, timeZone });
-    const times = timesBetween(schedule, FIRST - 1, Number.POSITIVE_INFINITY, count);
-    expect(times.slice(1).map((at) => schedule.atOrBefore(at - 1))).toEqual(times.slice(0, -1));
-    // The stored expression means the same without a dialect.
-    const { text, timeZone: zone } = parseSchedule(expression, { dialect, timeZone });
-    expect(due(text, { timeZone: zone }, count)).toBe(expected);
-  });
+  it.each(rows)(
+    "%s produces the documented run times",
+    (expression = "", expected = "", timeZone = undefined) => {
+      const count = expected.split(" ").length;
+      expect(due(expression, { dialect, timeZone }, count)).toBe(expected);
+      const schedule = parseSchedule(expression, { dialect, timeZone });
+      const times = timesBetween(schedule, FIRST - 1, Number.POSITIVE_INFINITY, count);
+      expect(times.slice(1).map((at) => schedule.atOrBefore(at - 1))).toEqual(times.slice(0, -1));
+      // The stored expression means the same without a dialect.
+      const { text, timeZone: zone } = parseSchedule(expression, { dialect, timeZone });
+      expect(due(text, { timeZone: zone }, count)).toBe(expected);
+    },
+  );
 });
 
 describe("parseSchedule dialect detection and validation", () => {
@@ -158,10 +161,13 @@ describe("parseSchedule dialect detection and validation", () => {
     expect(() => parseSchedule(expression)).toThrow(text);
   });
 
-  it.each(["cloudflare", "deno"] as const)("rejects non-UTC time zones and weekday 0 in the %s dialect", (dialect) => {
-    expect(() => parseSchedule("0 2 * * *", { dialect, timeZone: "Europe/Berlin" })).toThrow(/must be UTC/);
-    expect(() => parseSchedule("0 2 * * 0", { dialect })).toThrow(/day of week field, "0"/);
-  });
+  it.each(["cloudflare", "deno"] as const)(
+    "rejects non-UTC time zones and weekday 0 in the %s dialect",
+    (dialect) => {
+      expect(() => parseSchedule("0 2 * * *", { dialect, timeZone: "Europe/Berlin" })).toThrow(/must be UTC/);
+      expect(() => parseSchedule("0 2 * * 0", { dialect })).toThrow(/day of week field, "0"/);
+    },
+  );
 
   it("rejects numeric weekdays as ambiguous on Cloudflare Workers unless knownBy or timeZone is set", () => {
     const { navigator } = globalThis;
@@ -189,6 +195,9 @@ it.each([
   "“0 2 * * MON–FRI”",
   "'0\u00A02 *  * mon-fri'",
   "\t0 2 * * ＭＯＮ-ＦＲＩ",
-])("parseSchedule accepts an expression with stray quotes, whitespace, or Unicode look-alikes: %j", (expression) => {
-  expect(due(expression, {}, 5)).toBe("12-01T02:00 12-02T02:00 12-03T02:00 12-04T02:00 12-07T02:00");
-});
+])(
+  "parseSchedule accepts an expression with stray quotes, whitespace, or Unicode look-alikes: %j",
+  (expression) => {
+    expect(due(expression, {}, 5)).toBe("12-01T02:00 12-02T02:00 12-03T02:00 12-04T02:00 12-07T02:00");
+  },
+);

@@ -141,16 +141,19 @@ onEveryEngine("cron schedules over simulated time", (f) => {
     );
   });
 
-  it.each([1, 5, 10])("every occurrence of a %i-second schedule runs across a minute boundary", async (seconds) => {
-    const options = { job: f.name(), schedule: `*/${seconds} * * * * *` };
-    const minute = (Math.ceil(Date.now() / MINUTE_MS) + 1) * MINUTE_MS;
-    for (let step = -6; step <= 1; step++) {
-      const time = minute + step * seconds * 1000;
-      const { cron } = cronClient(f, { clock: { ...systemClock, wall: () => time + seconds * 740 } });
-      const outcome = await cron.run(options, () => {});
-      expect(outcome).toMatchObject({ outcome: "ran", occurrence: new Date(time).toISOString() });
-    }
-  });
+  it.each([1, 5, 10])(
+    "every occurrence of a %i-second schedule runs across a minute boundary",
+    async (seconds) => {
+      const options = { job: f.name(), schedule: `*/${seconds} * * * * *` };
+      const minute = (Math.ceil(Date.now() / MINUTE_MS) + 1) * MINUTE_MS;
+      for (let step = -6; step <= 1; step++) {
+        const time = minute + step * seconds * 1000;
+        const { cron } = cronClient(f, { clock: { ...systemClock, wall: () => time + seconds * 740 } });
+        const outcome = await cron.run(options, () => {});
+        expect(outcome).toMatchObject({ outcome: "ran", occurrence: new Date(time).toISOString() });
+      }
+    },
+  );
 
   it("every occurrence of a schedule with seconds runs once if the scheduler uses a different time zone", async () => {
     const options = { job: f.name(), schedule: "*/10 * 9 * * *" };

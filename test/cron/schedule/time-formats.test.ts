@@ -71,11 +71,14 @@ describe("the timeZone option", () => {
     expect(() => parseSchedule("0 2 * * *", { timeZone })).toThrow(text);
   });
 
-  it.each(["", "UTC+1", "Mars/Olympus", "W. Europe Standard Time"])("rejects %j and gives examples of valid names", (timeZone) => {
-    expect(() => parseSchedule("0 2 * * *", { timeZone })).toThrow(
-      /such as Europe\/Berlin, or Etc\/GMT-1 for UTC\+1/,
-    );
-  });
+  it.each(["", "UTC+1", "Mars/Olympus", "W. Europe Standard Time"])(
+    "rejects %j and gives examples of valid names",
+    (timeZone) => {
+      expect(() => parseSchedule("0 2 * * *", { timeZone })).toThrow(
+        /such as Europe\/Berlin, or Etc\/GMT-1 for UTC\+1/,
+      );
+    },
+  );
 
   it.each(["UTC", "GMT", "CET", "Japan", "EST5EDT", "Etc/GMT-1", " europe/berlin\r\n", '"Europe/Berlin"'])(
     "accepts %j",

@@ -32,26 +32,29 @@ const READERS: Record<string, RequestHandler> = {
 };
 
 describe.each([true, false])("idempotent() in Express with compareBody: %s", (compareBody) => {
-  it.each(Object.entries(READERS))("keeps the request body readable after the client disconnects (read using %s)", async (_, read) => {
-    const leave = new AbortController();
-    const closed = gate();
-    let orders = 0;
-    const lookUpUser: RequestHandler = async (request, _response, next) => {
-      request.once("close", closed.open);
-      while (!request.complete) await nextTurn();
-      leave.abort();
-      await new Promise((resolve) => request.socket.once("close", resolve));
-      next();
-    };
-    const router = express
-      .Router()
-      .use(lookUpUser, read, (request, response) => response.send(`${request.body} ${++orders}`));
-    await using server = await serve(express().use(idempotent(router, { ...options, compareBody })));
-    const init = { method: "POST", headers: byAnn(), body: "book" };
-    await expect(fetch(server.url, { ...init, signal: leave.signal })).rejects.toThrow();
-    await closed.opened;
-    expect(await (await fetch(server.url, init)).text()).toBe("book 1");
-  });
+  it.each(Object.entries(READERS))(
+    "keeps the request body readable after the client disconnects (read using %s)",
+    async (_, read) => {
+      const leave = new AbortController();
+      const closed = gate();
+      let orders = 0;
+      const lookUpUser: RequestHandler = async (request, _response, next) => {
+        request.once("close", closed.open);
+        while (!request.complete) await nextTurn();
+        leave.abort();
+        await new Promise((resolve) => request.socket.once("close", resolve));
+        next();
+      };
+      const router = express
+        .Router()
+        .use(lookUpUser, read, (request, response) => response.send(`${request.body} ${++orders}`));
+      await using server = await serve(express().use(idempotent(router, { ...options, compareBody })));
+      const init = { method: "POST", headers: byAnn(), body: "book" };
+      await expect(fetch(server.url, { ...init, signal: leave.signal })).rejects.toThrow();
+      await closed.opened;
+      expect(await (await fetch(server.url, init)).text()).toBe("book 1");
+    },
+  );
 });
 
 describe.concurrent("idempotent() in Express when the client disconnects from a streamed response", () => {

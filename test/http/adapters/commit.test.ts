@@ -62,21 +62,24 @@ const FORMS: Record<string, (pay: Pay) => App | Promise<App>> = {
 };
 
 describe.each(Object.entries(FORMS))("idempotentRun().commit() in %s", (_, create) => {
-  it.each([400, 409, 429, 503])("prevents a retry from rerunning the handler after a %i, even with a different body", async (status) => {
-    let tries = 0;
-    const send = await create((request) => {
-      if (++tries === 1) return 429;
-      idempotentRun(request)?.commit();
-      return status;
-    });
-    const headers = byAnn();
-    const statuses: number[] = [];
-    for (const body of ["[1]", "[1]", "[1]", "[2]"])
-      statuses.push((await send({ method: "POST", headers, body })).status);
-    // After next(), a 503 could come from a timeout, so it isn't replayed.
-    expect(statuses).toEqual([429, status, expect.toBeOneOf([status, 409]), 422]);
-    expect(tries).toBe(2);
-  });
+  it.each([400, 409, 429, 503])(
+    "prevents a retry from rerunning the handler after a %i, even with a different body",
+    async (status) => {
+      let tries = 0;
+      const send = await create((request) => {
+        if (++tries === 1) return 429;
+        idempotentRun(request)?.commit();
+        return status;
+      });
+      const headers = byAnn();
+      const statuses: number[] = [];
+      for (const body of ["[1]", "[1]", "[1]", "[2]"])
+        statuses.push((await send({ method: "POST", headers, body })).status);
+      // After next(), a 503 could come from a timeout, so it isn't replayed.
+      expect(statuses).toEqual([429, status, expect.toBeOneOf([status, 409]), 422]);
+      expect(tries).toBe(2);
+    },
+  );
 });
 
 it.each([

@@ -46,7 +46,12 @@ describe("idempotent() in Express", () => {
   }
 
   it.each<[string, RequestHandler, string, boolean]>([
-    ["replays a response sent with json()", (_, response) => response.status(201).json("paid"), '201 "paid"', true],
+    [
+      "replays a response sent with json()",
+      (_, response) => response.status(201).json("paid"),
+      '201 "paid"',
+      true,
+    ],
     ["replays a 204 response", (_, response) => response.sendStatus(204), "204 ", true],
     [
       "replays a response sent with writeHead() and end()",
@@ -73,10 +78,30 @@ describe("idempotent() in Express", () => {
       true,
     ],
     ["replays the 500 that results from next(error)", (_, __, next) => next(new Error("no")), "500 no", true],
-    ["reruns the handler after it rejects with an HTTP 429 error", () => Promise.reject(httpError(429)), "429 no", false],
-    ["replays the error response if the handler rejects with an upstream request's 429 error", () => Promise.reject(otherError(429)), "429 no", true],
-    ["reruns the handler after it sends a 503 synchronously", (_, response) => void response.status(503).send("no"), "503 no", false],
-    ["reruns the handler after it passes a 503 error to next() synchronously", (_, __, next) => next(httpError(503)), "503 no", false],
+    [
+      "reruns the handler after it rejects with an HTTP 429 error",
+      () => Promise.reject(httpError(429)),
+      "429 no",
+      false,
+    ],
+    [
+      "replays the error response if the handler rejects with an upstream request's 429 error",
+      () => Promise.reject(otherError(429)),
+      "429 no",
+      true,
+    ],
+    [
+      "reruns the handler after it sends a 503 synchronously",
+      (_, response) => void response.status(503).send("no"),
+      "503 no",
+      false,
+    ],
+    [
+      "reruns the handler after it passes a 503 error to next() synchronously",
+      (_, __, next) => next(httpError(503)),
+      "503 no",
+      false,
+    ],
     [
       "reruns an async handler after it awaits a body and sends it with a 503",
       async (_, response) => response.status(503).send(await nextTurn("no")),
@@ -101,7 +126,12 @@ describe("idempotent() in Express", () => {
       "503 no",
       false,
     ],
-    ["replays the response of a wrapped router", express.Router().post("/", (_, response) => response.send("paid")), "200 paid", true],
+    [
+      "replays the response of a wrapped router",
+      express.Router().post("/", (_, response) => response.send("paid")),
+      "200 paid",
+      true,
+    ],
     [
       "reruns a wrapped router after it sends a 429",
       express.Router().use((_, response) => response.status(429).send("no")),
@@ -130,18 +160,29 @@ describe("idempotent() in Express", () => {
     [429, "429 no", 2],
     [408, "409 answer-not-kept", 1],
     [503, "409 answer-not-kept", 1],
-  ])("after next(), releases the idempotency key only for a status that can't be a timeout (%i)", async (status, again, runs) => {
-    const refuse = vi.fn<RequestHandler>((_request, response) => response.status(status).send("no"));
-    const passOn = forExpress.idempotent<RequestHandler>((_, __, next) => next(), optionsWith({}));
-    const app = express().use(allowOrigin, express.json(), passOn, refuse);
-    await using server = await serve(app);
-    const send = callerOf(server.url);
-    expect([await send(), await send(), refuse.mock.calls.length]).toEqual([`${status} no`, again, runs]);
-  });
+  ])(
+    "after next(), releases the idempotency key only for a status that can't be a timeout (%i)",
+    async (status, again, runs) => {
+      const refuse = vi.fn<RequestHandler>((_request, response) => response.status(status).send("no"));
+      const passOn = forExpress.idempotent<RequestHandler>((_, __, next) => next(), optionsWith({}));
+      const app = express().use(allowOrigin, express.json(), passOn, refuse);
+      await using server = await serve(app);
+      const send = callerOf(server.url);
+      expect([await send(), await send(), refuse.mock.calls.length]).toEqual([`${status} no`, again, runs]);
+    },
+  );
 
   it.each([
-    ["accepts a corrected request if the 400 came from the handler's own http-errors error", httpError(400), "200 paid"],
-    ["returns 422 for a corrected request if the 400 came from an upstream request's error", otherError(400), "422 key-reused"],
+    [
+      "accepts a corrected request if the 400 came from the handler's own http-errors error",
+      httpError(400),
+      "200 paid",
+    ],
+    [
+      "returns 422 for a corrected request if the 400 came from an upstream request's error",
+      otherError(400),
+      "422 key-reused",
+    ],
   ])("when a key is reused after a 400, %s", async (_, error, corrected) => {
     const { send } = await start((request, response, next) =>
       request.body.mail ? response.send("paid") : next(error),
@@ -248,20 +289,23 @@ describe("idempotent() in Express", () => {
       ({ length }) => ({ files: { scans: [{ originalname: "a.txt", size: length, path: Math.random() }] } }),
       "three",
     ],
-  ])("returns 422 if a key is reused with a different upload that the parser stores %s", async (_, describeUpload, otherContent) => {
-    const parseUpload: RequestHandler = async (request, _response, next) => {
-      Object.assign(request, describeUpload(await buffer(request)));
-      next();
-    };
-    const { send } = await start((_request, response) => response.send("saved"), {}, parseUpload);
-    const headers = { ...byAnn(), "content-type": "multipart/form-data; boundary=x" };
-    const upload = (body: string) => send({ headers, body });
-    expect([await upload("one"), await upload("one"), await upload(otherContent)]).toEqual([
-      "200 saved",
-      "200 saved replayed",
-      "422 key-reused",
-    ]);
-  });
+  ])(
+    "returns 422 if a key is reused with a different upload that the parser stores %s",
+    async (_, describeUpload, otherContent) => {
+      const parseUpload: RequestHandler = async (request, _response, next) => {
+        Object.assign(request, describeUpload(await buffer(request)));
+        next();
+      };
+      const { send } = await start((_request, response) => response.send("saved"), {}, parseUpload);
+      const headers = { ...byAnn(), "content-type": "multipart/form-data; boundary=x" };
+      const upload = (body: string) => send({ headers, body });
+      expect([await upload("one"), await upload("one"), await upload(otherContent)]).toEqual([
+        "200 saved",
+        "200 saved replayed",
+        "422 key-reused",
+      ]);
+    },
+  );
 
   it("responds with an error that suggests compareBody if the parsed body has a circular reference", async () => {
     const attach: RequestHandler = (request, _response, next) => {

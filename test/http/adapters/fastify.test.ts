@@ -28,23 +28,68 @@ describe("idempotent() in Fastify", () => {
   }
 
   it.each<[string, RouteHandlerMethod, string, boolean]>([
-    ["replays the value that the handler returned", async () => ({ paid: true }), '200 [{"paid":true}]', true],
+    [
+      "replays the value that the handler returned",
+      async () => ({ paid: true }),
+      '200 [{"paid":true}]',
+      true,
+    ],
     ["replays an empty response if the handler returned nothing", async () => {}, "200 []", true],
-    ["reruns the handler after it sets status 429 and returns a value", async (_, reply) => `no${reply.code(429).statusCode}`, "429 [no429]", false],
-    ["replays a 402 sent with reply.send()", async (_, reply) => reply.code(402).send("no"), "402 [no]", true],
-    ["reruns the handler after a 429 sent with reply.send()", async (_, reply) => reply.code(429).send("no"), "429 [no]", false],
+    [
+      "reruns the handler after it sets status 429 and returns a value",
+      async (_, reply) => `no${reply.code(429).statusCode}`,
+      "429 [no429]",
+      false,
+    ],
+    [
+      "replays a 402 sent with reply.send()",
+      async (_, reply) => reply.code(402).send("no"),
+      "402 [no]",
+      true,
+    ],
+    [
+      "reruns the handler after a 429 sent with reply.send()",
+      async (_, reply) => reply.code(429).send("no"),
+      "429 [no]",
+      false,
+    ],
     [
       "reruns the handler after a 503 sent asynchronously with reply.send()",
       (_, reply) => nextTurn().then(() => reply.code(503).send("no")),
       "503 [no]",
       false,
     ],
-    ["reruns the handler after it sends a 503 synchronously", (_, reply) => void reply.code(503).send("no"), "503 [no]", false],
+    [
+      "reruns the handler after it sends a 503 synchronously",
+      (_, reply) => void reply.code(503).send("no"),
+      "503 [no]",
+      false,
+    ],
     ["reruns the handler after it returns an HTTP 503 error", async () => httpError(503), "503 [no]", false],
-    ["replays the 500 caused by a return value that can't be serialized", async () => ({ cents: 1n }), "500 [no]", true],
-    ["replays a response sent from a callback", (_, reply) => void setTimeout(() => reply.send("paid"), 5), "200 [paid]", true],
-    ["reruns the handler after it rejects with an HTTP 429 error", () => Promise.reject(httpError(429)), "429 [no]", false],
-    ["replays the error response if the handler rejects with an upstream request's 429 error", () => Promise.reject(otherError(429)), "429 [no]", true],
+    [
+      "replays the 500 caused by a return value that can't be serialized",
+      async () => ({ cents: 1n }),
+      "500 [no]",
+      true,
+    ],
+    [
+      "replays a response sent from a callback",
+      (_, reply) => void setTimeout(() => reply.send("paid"), 5),
+      "200 [paid]",
+      true,
+    ],
+    [
+      "reruns the handler after it rejects with an HTTP 429 error",
+      () => Promise.reject(httpError(429)),
+      "429 [no]",
+      false,
+    ],
+    [
+      "replays the error response if the handler rejects with an upstream request's 429 error",
+      () => Promise.reject(otherError(429)),
+      "429 [no]",
+      true,
+    ],
     [
       "replays the response of a handler that uses the Fastify instance as `this`",
       async function () {

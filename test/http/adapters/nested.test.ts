@@ -97,15 +97,21 @@ async function answers(nest: Nest, outer: Rules, inner: Rules, users: string[], 
 const TWO_USERS = ["ann", "bob", "ann", "bob"];
 const EACH_THEIR_OWN = ["ann 1", "bob 2", "ann 1", "bob 2"];
 
-describe.each(Object.entries({ ...NESTS, ...COPYING_NESTS }))("nested idempotency wrappers whose outer scope is shared by all users (%s)", (_, nest) => {
-  it.each<[string, Rules]>([
-    ["its scope option", { scope: byUser }],
-    ["the Authorization header", {}],
-    ["its key option", { ...SHARED, key: byUser }],
-  ])("never replay one user's response to another if the inner wrapper identifies users by %s", async (_how, inner) => {
-    expect(await answers(nest, SHARED, inner, TWO_USERS)).toEqual(EACH_THEIR_OWN);
-  });
-});
+describe.each(Object.entries({ ...NESTS, ...COPYING_NESTS }))(
+  "nested idempotency wrappers whose outer scope is shared by all users (%s)",
+  (_, nest) => {
+    it.each<[string, Rules]>([
+      ["its scope option", { scope: byUser }],
+      ["the Authorization header", {}],
+      ["its key option", { ...SHARED, key: byUser }],
+    ])(
+      "never replay one user's response to another if the inner wrapper identifies users by %s",
+      async (_how, inner) => {
+        expect(await answers(nest, SHARED, inner, TWO_USERS)).toEqual(EACH_THEIR_OWN);
+      },
+    );
+  },
+);
 
 describe.each(Object.entries(NESTS))("nested idempotency wrappers (%s)", (_, nest) => {
   it("check the inner scope on every request, even if it matched the outer scope earlier", async () => {

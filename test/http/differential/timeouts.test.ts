@@ -69,18 +69,21 @@ async function play(
 it.each([
   ["Express", slowExpressApp, inExpress],
   ["Fastify", slowFastifyApp, inFastify],
-] as const)("in %s, idempotent() leaves a timeout's response unchanged, and a retry doesn't repeat the work", async (_, create, wrap) => {
-  const property = fc.asyncProperty(timeouts, async (timeout) => {
-    const { first } = await play(timeout, (slow) => create(timeout, slow, same));
-    const { last, ...played } = await play(timeout, (slow) => create(timeout, slow, wrap as typeof same));
-    expect(played).toEqual({ first, runs: 1 });
-    // Once the handler has returned, a timeout's 500 is indistinguishable from the framework's.
-    const hasEnded = timeout.style === "callback" || timeout.workEnds === "at once";
-    if (timeout.place === "in front" && !(timeout.status === 500 && hasEnded))
-      expect(last.body).toContain("answer-not-kept");
-  });
-  await fc.assert(property, { numRuns: 50, endOnFailure: true });
-});
+] as const)(
+  "in %s, idempotent() leaves a timeout's response unchanged, and a retry doesn't repeat the work",
+  async (_, create, wrap) => {
+    const property = fc.asyncProperty(timeouts, async (timeout) => {
+      const { first } = await play(timeout, (slow) => create(timeout, slow, same));
+      const { last, ...played } = await play(timeout, (slow) => create(timeout, slow, wrap as typeof same));
+      expect(played).toEqual({ first, runs: 1 });
+      // Once the handler has returned, a timeout's 500 is indistinguishable from the framework's.
+      const hasEnded = timeout.style === "callback" || timeout.workEnds === "at once";
+      if (timeout.place === "in front" && !(timeout.status === 500 && hasEnded))
+        expect(last.body).toContain("answer-not-kept");
+    });
+    await fc.assert(property, { numRuns: 50, endOnFailure: true });
+  },
+);
 
 type Destroy = (response: { destroy(): unknown }, socket: { destroy(error?: Error): unknown }) => unknown;
 

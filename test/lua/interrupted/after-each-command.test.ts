@@ -8,23 +8,31 @@ import { SCENES, type Scene } from "./scenarios.ts";
 const MOST_COMMANDS = 60;
 
 describe.each(["woken", "polling"])("P13 an interrupted lock script (waiters are %s)", (way) => {
-  it.each(Object.entries(SCENES))("%s: the lock stays consistent wherever the script is interrupted", async (_, scene) => {
-    const simulation = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
-    const wrongs: string[] = [];
-    let points = 0;
-    for (const goesOn of [true, false])
-      for (let after = 0, stopped = true; stopped; after++) {
-        const cast = new Cast(simulation, scene.kind, `n${goesOn ? "" : "-dead"}-${after}`, way === "woken");
-        stopped = await play(simulation, cast, scene, after, goesOn);
-        const where = `after ${after} commands, its client ${goesOn ? "goes on" : "is dead"}`;
-        wrongs.push(...cast.wrongs.map((wrong) => `${where}: ${wrong}`));
-        expect(after).toBeLessThanOrEqual(MOST_COMMANDS);
-        points += Number(stopped);
-      }
-    expect(wrongs).toEqual([]);
-    // At least two stop points (before reading and before writing the record), each with a live and a dead client.
-    expect(points).toBeGreaterThanOrEqual(4);
-  });
+  it.each(Object.entries(SCENES))(
+    "%s: the lock stays consistent wherever the script is interrupted",
+    async (_, scene) => {
+      const simulation = await startSimulation({ seed: 1, faults: [], faultsMs: 0 });
+      const wrongs: string[] = [];
+      let points = 0;
+      for (const goesOn of [true, false])
+        for (let after = 0, stopped = true; stopped; after++) {
+          const cast = new Cast(
+            simulation,
+            scene.kind,
+            `n${goesOn ? "" : "-dead"}-${after}`,
+            way === "woken",
+          );
+          stopped = await play(simulation, cast, scene, after, goesOn);
+          const where = `after ${after} commands, its client ${goesOn ? "goes on" : "is dead"}`;
+          wrongs.push(...cast.wrongs.map((wrong) => `${where}: ${wrong}`));
+          expect(after).toBeLessThanOrEqual(MOST_COMMANDS);
+          points += Number(stopped);
+        }
+      expect(wrongs).toEqual([]);
+      // At least two stop points (before reading and before writing the record), each with a live and a dead client.
+      expect(points).toBeGreaterThanOrEqual(4);
+    },
+  );
 });
 
 /**

@@ -57,7 +57,8 @@ describe("Holdfast and its @holdfast/* aliases in a project with common librarie
     await project.run("node", `node_modules/${compiler}/bin/tsc`);
   }
 
-  it("load and acquire a lock in Jest with no configuration", () => project.run("node", "node_modules/jest/bin/jest.js"));
+  it("load and acquire a lock in Jest with no configuration", () =>
+    project.run("node", "node_modules/jest/bin/jest.js"));
 
   const compilers = COMPILERS.flatMap(({ modules, ...one }) => modules.map((module) => ({ ...one, module })));
   it.each(compilers)("pass type checking with TypeScript $version and module $module", ({ alias, module }) =>

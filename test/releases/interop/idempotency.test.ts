@@ -12,17 +12,20 @@ onEveryEngine("idempotent() with responses stored by a released version's Hono m
     { name: release.name, release, type: "multipart/form-data; boundary=edge", body: FORM },
   ]);
 
-  it.each(cases)("replays the response that release $name stored for a request of type $type", async ({ release, type, body }) => {
-    const headers = { authorization: "Bearer ann", "content-type": type, "idempotency-key": f.name() };
-    const request = () => new Request("http://app/payments?now", { method: "POST", headers, body });
-    const pay = vi.fn(() => Response.json({ id: "ch_1" }, { status: 201 }));
-    await new Hono()
-      .post("/payments", release.hono.idempotency({ store: storeOf(release, f) }), pay)
-      .request(request());
-    const again = await idempotent((_: Request) => pay(), { store: storeOf(current, f) })(request());
-    expect([again.status, await again.json()]).toEqual([201, { id: "ch_1" }]);
-    expect(pay).toHaveBeenCalledOnce();
-  });
+  it.each(cases)(
+    "replays the response that release $name stored for a request of type $type",
+    async ({ release, type, body }) => {
+      const headers = { authorization: "Bearer ann", "content-type": type, "idempotency-key": f.name() };
+      const request = () => new Request("http://app/payments?now", { method: "POST", headers, body });
+      const pay = vi.fn(() => Response.json({ id: "ch_1" }, { status: 201 }));
+      await new Hono()
+        .post("/payments", release.hono.idempotency({ store: storeOf(release, f) }), pay)
+        .request(request());
+      const again = await idempotent((_: Request) => pay(), { store: storeOf(current, f) })(request());
+      expect([again.status, await again.json()]).toEqual([201, { id: "ch_1" }]);
+      expect(pay).toHaveBeenCalledOnce();
+    },
+  );
 
   it.each(releases.filter(({ name }) => name.includes("9f9c896")))(
     "returns 422 for a request that release $name rejected, if a different request has since used its key",
@@ -42,19 +45,22 @@ onEveryEngine("idempotent() with responses stored by a released version's Hono m
 });
 
 onEveryEngine("a released version's Hono middleware with responses stored by idempotent()", (f) => {
-  it.each(releases)("release $name replays a 400 response, and then the 201 response to the corrected request", async (release) => {
-    const type = "application/json; charset=UTF-8";
-    const headers = { authorization: "Bearer ann", "content-type": type, "idempotency-key": f.name() };
-    const request = (body: string) => new Request("http://app/payments", { method: "POST", headers, body });
-    const pay = vi.fn(() => new Response("paid", { status: 201, headers: { etag: '"v1"' } }));
-    pay.mockReturnValueOnce(new Response("no such card", { status: 400 }));
-    const handle = idempotent((_: Request) => pay(), { store: storeOf(current, f) });
-    const app = new Hono().post("/payments", release.hono.idempotency({ store: storeOf(release, f) }), pay);
-    await handle(request("wrong card"));
-    expect(await (await app.request(request("wrong card"))).text()).toBe("no such card");
-    await handle(request("right card"));
-    const again = await app.request(request("right card"));
-    expect([again.status, await again.text(), again.headers.get("etag")]).toEqual([201, "paid", '"v1"']);
-    expect(pay).toHaveBeenCalledTimes(2);
-  });
+  it.each(releases)(
+    "release $name replays a 400 response, and then the 201 response to the corrected request",
+    async (release) => {
+      const type = "application/json; charset=UTF-8";
+      const headers = { authorization: "Bearer ann", "content-type": type, "idempotency-key": f.name() };
+      const request = (body: string) => new Request("http://app/payments", { method: "POST", headers, body });
+      const pay = vi.fn(() => new Response("paid", { status: 201, headers: { etag: '"v1"' } }));
+      pay.mockReturnValueOnce(new Response("no such card", { status: 400 }));
+      const handle = idempotent((_: Request) => pay(), { store: storeOf(current, f) });
+      const app = new Hono().post("/payments", release.hono.idempotency({ store: storeOf(release, f) }), pay);
+      await handle(request("wrong card"));
+      expect(await (await app.request(request("wrong card"))).text()).toBe("no such card");
+      await handle(request("right card"));
+      const again = await app.request(request("right card"));
+      expect([again.status, await again.text(), again.headers.get("etag")]).toEqual([201, "paid", '"v1"']);
+      expect(pay).toHaveBeenCalledTimes(2);
+    },
+  );
 });

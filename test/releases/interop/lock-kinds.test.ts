@@ -5,80 +5,86 @@ import { locksOf, whereVersionsMeet } from "../../support/mixed-versions.ts";
 // On a busy machine, a client may claim its grant late.
 const WAIT = { waitMs: 50_000, claimMs: 5000 };
 
-whereVersionsMeet("a read/write lock shared between two Holdfast versions", (f, { first, second, opens, mayWait }) => {
-  it("a reader excludes the other version's writers, and a writer excludes its readers", async () => {
-    const name = f.name();
-    const [before, after] = [locksOf(first, f).readWrite(name), locksOf(second, f).readWrite(name)];
-    const reader = await before.read.acquire({ ttlMs: 60_000 });
-    await opens(async () => {
-      expect(await after.write.tryAcquire()).toBeNull();
-      const other = await after.read.tryAcquire();
-      if (!mayWait) expect(other).not.toBeNull();
-      if (!other) return;
-      expect(other.fence).toBeGreaterThan(reader.fence);
-      expect(await other.release()).toBe("released");
+whereVersionsMeet(
+  "a read/write lock shared between two Holdfast versions",
+  (f, { first, second, opens, mayWait }) => {
+    it("a reader excludes the other version's writers, and a writer excludes its readers", async () => {
+      const name = f.name();
+      const [before, after] = [locksOf(first, f).readWrite(name), locksOf(second, f).readWrite(name)];
+      const reader = await before.read.acquire({ ttlMs: 60_000 });
+      await opens(async () => {
+        expect(await after.write.tryAcquire()).toBeNull();
+        const other = await after.read.tryAcquire();
+        if (!mayWait) expect(other).not.toBeNull();
+        if (!other) return;
+        expect(other.fence).toBeGreaterThan(reader.fence);
+        expect(await other.release()).toBe("released");
+      });
+      const writer = await before.upgrade(reader);
+      await opens(async () => {
+        expect(await after.read.tryAcquire()).toBeNull();
+      });
+      expect(await writer.release()).toBe("released");
     });
-    const writer = await before.upgrade(reader);
-    await opens(async () => {
-      expect(await after.read.tryAcquire()).toBeNull();
-    });
-    expect(await writer.release()).toBe("released");
-  });
-});
+  },
+);
 
-whereVersionsMeet("a semaphore shared between two Holdfast versions", (f, { first, second, opens, mayWait }) => {
-  it("permits held by both versions count toward the same limit", async () => {
-    const name = f.name();
-    const before = locksOf(first, f).semaphore(name, { permits: 3 });
-    const after = locksOf(second, f).semaphore(name, { permits: 3 });
-    const two = await before.acquire({ weight: 2, ttlMs: 60_000 });
-    await opens(async () => {
-      expect(await after.tryAcquire({ weight: 2 })).toBeNull();
-      const one = await after.tryAcquire({ ttlMs: 60_000 });
-      if (!mayWait) expect(one).not.toBeNull();
-      if (!one) return;
-      expect(one.fence).toBeGreaterThan(two.fence);
-      expect(await before.tryAcquire()).toBeNull();
-      expect(await one.release()).toBe("released");
+whereVersionsMeet(
+  "a semaphore shared between two Holdfast versions",
+  (f, { first, second, opens, mayWait }) => {
+    it("permits held by both versions count toward the same limit", async () => {
+      const name = f.name();
+      const before = locksOf(first, f).semaphore(name, { permits: 3 });
+      const after = locksOf(second, f).semaphore(name, { permits: 3 });
+      const two = await before.acquire({ weight: 2, ttlMs: 60_000 });
+      await opens(async () => {
+        expect(await after.tryAcquire({ weight: 2 })).toBeNull();
+        const one = await after.tryAcquire({ ttlMs: 60_000 });
+        if (!mayWait) expect(one).not.toBeNull();
+        if (!one) return;
+        expect(one.fence).toBeGreaterThan(two.fence);
+        expect(await before.tryAcquire()).toBeNull();
+        expect(await one.release()).toBe("released");
+      });
+      expect(await two.release()).toBe("released");
     });
-    expect(await two.release()).toBe("released");
-  });
 
-  it("a resize by one version applies to both", async () => {
-    const name = f.name();
-    const before = locksOf(first, f).semaphore(name, { permits: 1 });
-    const held = await before.acquire({ ttlMs: 60_000 });
-    await opens(async () => {
-      const after = locksOf(second, f).semaphore(name, { permits: 1 });
-      await after.resize(2);
-      // A client with the old number of permits gets none.
-      const stale = await before.tryAcquire().catch((error) => error.code);
-      expect([null, "kind-mismatch"]).toContain(stale);
-      const other = await locksOf(first, f).semaphore(name, { permits: 2 }).tryAcquire({ ttlMs: 60_000 });
-      if (!mayWait) expect(other).not.toBeNull();
-      expect(await after.tryAcquire()).toBeNull();
-      await other?.release();
+    it("a resize by one version applies to both", async () => {
+      const name = f.name();
+      const before = locksOf(first, f).semaphore(name, { permits: 1 });
+      const held = await before.acquire({ ttlMs: 60_000 });
+      await opens(async () => {
+        const after = locksOf(second, f).semaphore(name, { permits: 1 });
+        await after.resize(2);
+        // A client with the old number of permits gets none.
+        const stale = await before.tryAcquire().catch((error) => error.code);
+        expect([null, "kind-mismatch"]).toContain(stale);
+        const other = await locksOf(first, f).semaphore(name, { permits: 2 }).tryAcquire({ ttlMs: 60_000 });
+        if (!mayWait) expect(other).not.toBeNull();
+        expect(await after.tryAcquire()).toBeNull();
+        await other?.release();
+      });
+      expect(await held.release()).toBe("released");
     });
-    expect(await held.release()).toBe("released");
-  });
 
-  it("a waiter gets a permit it can extend after the other version calls forceRelease", async () => {
-    const name = f.name();
-    const before = locksOf(first, f).semaphore(name, { permits: 1 });
-    const held = await before.acquire({ ttlMs: 60_000 });
-    const waiting = before.acquire(WAIT);
-    await eventually(async () => (await locksOf(first, f).inspect(name)).waiting, 1);
-    await opens(async () => {
-      const broke = await locksOf(second, f).forceRelease(name);
-      if (!mayWait) expect(broke).toBe(true);
-    });
-    await held.release();
-    const next = await waiting;
-    expect(next.fence).toBeGreaterThan(held.fence);
-    expect(await next.extend(60_000)).toBeGreaterThan(30_000);
-    expect(await next.release()).toBe("released");
-  }, 60_000);
-});
+    it("a waiter gets a permit it can extend after the other version calls forceRelease", async () => {
+      const name = f.name();
+      const before = locksOf(first, f).semaphore(name, { permits: 1 });
+      const held = await before.acquire({ ttlMs: 60_000 });
+      const waiting = before.acquire(WAIT);
+      await eventually(async () => (await locksOf(first, f).inspect(name)).waiting, 1);
+      await opens(async () => {
+        const broke = await locksOf(second, f).forceRelease(name);
+        if (!mayWait) expect(broke).toBe(true);
+      });
+      await held.release();
+      const next = await waiting;
+      expect(next.fence).toBeGreaterThan(held.fence);
+      expect(await next.extend(60_000)).toBeGreaterThan(30_000);
+      expect(await next.release()).toBe("released");
+    }, 60_000);
+  },
+);
 
 whereVersionsMeet("an acquireAll lease from another Holdfast version", (f, { first, second, opens }) => {
   it("blocks each of its locks, and can be adopted, extended, and released as one lease", async () => {

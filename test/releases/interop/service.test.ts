@@ -130,13 +130,16 @@ onRealEngine("a client and a lock service with different versions", (f) => {
     return one;
   };
 
-  it.each(releases)("inspectKey returns the state of a `once` key through service version $name", async (service) => {
-    const key = f.name();
-    const store = service.core.restStore({ url: f.gateway.url, token: TOKEN });
-    await service.cron.createOnce({ store })(key, () => 1);
-    const commands = current.client.cronCommands(clientOf(current, service));
-    expect(await inspectKey(commands, key)).toMatchObject({ state: "remembered", attempts: 1 });
-  });
+  it.each(releases)(
+    "inspectKey returns the state of a `once` key through service version $name",
+    async (service) => {
+      const key = f.name();
+      const store = service.core.restStore({ url: f.gateway.url, token: TOKEN });
+      await service.cron.createOnce({ store })(key, () => 1);
+      const commands = current.client.cronCommands(clientOf(current, service));
+      expect(await inspectKey(commands, key)).toMatchObject({ state: "remembered", attempts: 1 });
+    },
+  );
 
   describe.each(pairs)("client $client.name, service $service.name", ({ client, service }) => {
     it("the client can acquire, wait for, extend, downgrade, and release locks", async () => {

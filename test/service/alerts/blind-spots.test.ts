@@ -164,22 +164,25 @@ onEveryEngine("alert edge cases", (fixture) => {
     expect(scene.alerts).toMatchObject([{ rule: "failed", tenant: "acme" }]);
   });
 
-  it.each([1, 12])("a long-held semaphore permit is reported even with %i newer short-lived holders", async (count) => {
-    const scene = await startScene(fixture);
-    const pool = scene.locks().semaphore("pool", { permits: 20 });
-    await pool.acquire({ ...FOR_A_DAY, metadata: { host: "stuck-1" } });
-    await sleep(61 * MINUTE_MS);
-    for (let i = 0; i < count; i++) await pool.acquire({ ttlMs: 10 * MINUTE_MS, renew: false });
-    await scene.minutes(1);
-    expect(scene.alerts).toMatchObject([
-      { rule: "held", text: expect.stringContaining("62 min by stuck-1") },
-    ]);
-    const { text } = await scene.call("GET", "/metrics");
-    expect(text).toMatch(/^holdfast_lock_longest_hold_seconds\{tenant=""\} 372\d/m);
-    // A lock record lists only its 8 most recent holders, whose leases all expire during this wait.
-    await scene.minutes(20);
-    expect([scene.alerts.length, scene.resolved.length]).toEqual([1, 0]);
-  });
+  it.each([1, 12])(
+    "a long-held semaphore permit is reported even with %i newer short-lived holders",
+    async (count) => {
+      const scene = await startScene(fixture);
+      const pool = scene.locks().semaphore("pool", { permits: 20 });
+      await pool.acquire({ ...FOR_A_DAY, metadata: { host: "stuck-1" } });
+      await sleep(61 * MINUTE_MS);
+      for (let i = 0; i < count; i++) await pool.acquire({ ttlMs: 10 * MINUTE_MS, renew: false });
+      await scene.minutes(1);
+      expect(scene.alerts).toMatchObject([
+        { rule: "held", text: expect.stringContaining("62 min by stuck-1") },
+      ]);
+      const { text } = await scene.call("GET", "/metrics");
+      expect(text).toMatch(/^holdfast_lock_longest_hold_seconds\{tenant=""\} 372\d/m);
+      // A lock record lists only its 8 most recent holders, whose leases all expire during this wait.
+      await scene.minutes(20);
+      expect([scene.alerts.length, scene.resolved.length]).toEqual([1, 0]);
+    },
+  );
 
   it("an inactive tenant's monthly job is reported as overdue when locks are stored on a quorum", async () => {
     const nodes = [];

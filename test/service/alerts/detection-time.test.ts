@@ -73,35 +73,41 @@ onEveryEngine("alerts", (fixture) => {
       "..",
     ];
 
-    it.each(ODD)("the name %j is reported on one line and doesn't break other alerts or lock lists", async (name) => {
-      const scene = await startScene(fixture);
-      await scene.locks().acquire(name, { ...FOR_A_DAY, metadata: { host: name } });
-      await scene.fail("backup", undefined, name);
-      await sleep(60 * MINUTE_MS);
-      await scene.minutes(1);
-      expect(scene.alerts.map((alert) => alert.name)).toEqual(["backup", name]);
-      for (const { text } of scene.alerts) expect(text).toMatch(/^[ -~]+$/);
-      for (const query of ["", "sort=name", "details=true"])
-        expect((await scene.call("GET", `/v1/locks?${query}`)).json.locks).toMatchObject([{ name }]);
-      expect((await scene.call("GET", "/v1/stuck")).json.locks.total).toBe(1);
-      expect(scene.troubles).toEqual([]);
-    });
+    it.each(ODD)(
+      "the name %j is reported on one line and doesn't break other alerts or lock lists",
+      async (name) => {
+        const scene = await startScene(fixture);
+        await scene.locks().acquire(name, { ...FOR_A_DAY, metadata: { host: name } });
+        await scene.fail("backup", undefined, name);
+        await sleep(60 * MINUTE_MS);
+        await scene.minutes(1);
+        expect(scene.alerts.map((alert) => alert.name)).toEqual(["backup", name]);
+        for (const { text } of scene.alerts) expect(text).toMatch(/^[ -~]+$/);
+        for (const query of ["", "sort=name", "details=true"])
+          expect((await scene.call("GET", `/v1/locks?${query}`)).json.locks).toMatchObject([{ name }]);
+        expect((await scene.call("GET", "/v1/stuck")).json.locks.total).toBe(1);
+        expect(scene.troubles).toEqual([]);
+      },
+    );
   });
 
   describe("with tenants", () => {
-    it.each([{}, { history: false } as const])("an alert includes the tenant in its text and URL (options: %j)", async (options) => {
-      const scene = await startScene(fixture, options);
-      await scene.fail("backup", "acme");
-      await scene.minutes(1);
-      expect(scene.alerts).toMatchObject([
-        {
-          tenant: "acme",
-          text: expect.stringMatching(/^\[acme\] The job backup/),
-          url: "https://locks.example.com/#/jobs/backup?tenant=acme",
-        },
-      ]);
-      expect((await scene.call("GET", "/metrics")).text).toContain('holdfast_jobs_failed{tenant="acme"} 1');
-    });
+    it.each([{}, { history: false } as const])(
+      "an alert includes the tenant in its text and URL (options: %j)",
+      async (options) => {
+        const scene = await startScene(fixture, options);
+        await scene.fail("backup", "acme");
+        await scene.minutes(1);
+        expect(scene.alerts).toMatchObject([
+          {
+            tenant: "acme",
+            text: expect.stringMatching(/^\[acme\] The job backup/),
+            url: "https://locks.example.com/#/jobs/backup?tenant=acme",
+          },
+        ]);
+        expect((await scene.call("GET", "/metrics")).text).toContain('holdfast_jobs_failed{tenant="acme"} 1');
+      },
+    );
 
     it("all 150 tenants get their alerts, and each check makes fewer than 50 outgoing requests", async () => {
       const scene = await startScene(fixture);

@@ -8,23 +8,26 @@ onEveryEngine("the lock service when Redis is out of memory", (fixture) => {
     await fixture.gateway.command("CONFIG", "SET", "maxmemory", 1);
   }
 
-  it.each([0, 40_000])("still reports locks and jobs in a database with %i unrelated keys", async (otherKeys) => {
-    const scene = await startScene(fixture);
-    await scene.addOtherKeys(otherKeys);
-    await scene.locks().acquire("report", FOR_A_DAY);
-    await scene.fail("backup");
-    await scene.call("GET", "/metrics");
-    await fill();
-    await sleep(20 * MINUTE_MS);
-    for (const path of ["/v1/locks", "/v1/locks?sort=name", "/v1/stuck"])
-      expect((await scene.call("GET", path)).text, path).toContain('"name":"report"');
-    for (const path of ["/v1/jobs", "/v1/overview", "/v1/history", "/v1/keys", "/v1/audit"])
-      expect((await scene.call("GET", path)).status, path).toBe(200);
-    const { text } = await scene.call("GET", "/metrics");
-    expect(text).toContain('holdfast_locks_held{tenant=""} 1');
-    expect(text).toContain('holdfast_jobs_failed{tenant=""} 1');
-    expect(scene.troubles).toContainEqual(expect.objectContaining({ during: "alerting" }));
-  });
+  it.each([0, 40_000])(
+    "still reports locks and jobs in a database with %i unrelated keys",
+    async (otherKeys) => {
+      const scene = await startScene(fixture);
+      await scene.addOtherKeys(otherKeys);
+      await scene.locks().acquire("report", FOR_A_DAY);
+      await scene.fail("backup");
+      await scene.call("GET", "/metrics");
+      await fill();
+      await sleep(20 * MINUTE_MS);
+      for (const path of ["/v1/locks", "/v1/locks?sort=name", "/v1/stuck"])
+        expect((await scene.call("GET", path)).text, path).toContain('"name":"report"');
+      for (const path of ["/v1/jobs", "/v1/overview", "/v1/history", "/v1/keys", "/v1/audit"])
+        expect((await scene.call("GET", path)).status, path).toBe(200);
+      const { text } = await scene.call("GET", "/metrics");
+      expect(text).toContain('holdfast_locks_held{tenant=""} 1');
+      expect(text).toContain('holdfast_jobs_failed{tenant=""} 1');
+      expect(scene.troubles).toContainEqual(expect.objectContaining({ during: "alerting" }));
+    },
+  );
 
   it("marks the lock list as incomplete if the scan can't store its results", async () => {
     const scene = await startScene(fixture);

@@ -18,18 +18,21 @@ onEveryEngine("long-hold checks on shared locks that can't all be inspected", (f
   it.each([
     { what: "101 holders", locks: 1, holders: 101 },
     { what: "51 shared locks", locks: 51, holders: 2 },
-  ])("metrics and the log report an incomplete check for as long as there are $what", async ({ locks, holders }) => {
-    const scene = await startScene(fixture);
-    for (let i = 0; i < locks; i++) await addHolders(scene, `pool-${i}`, holders);
-    await scene.minutes(1);
-    expect(await readComplete(scene)).toBe("0");
-    expect(scene.troubles).toMatchObject([
-      { during: "alerting", reason: expect.stringContaining("oldest holder of 1 shared lock,") },
-    ]);
-    await sleep(SHORT.ttlMs);
-    await scene.minutes(1);
-    expect([await readComplete(scene), scene.troubles.length]).toEqual(["1", 1]);
-  });
+  ])(
+    "metrics and the log report an incomplete check for as long as there are $what",
+    async ({ locks, holders }) => {
+      const scene = await startScene(fixture);
+      for (let i = 0; i < locks; i++) await addHolders(scene, `pool-${i}`, holders);
+      await scene.minutes(1);
+      expect(await readComplete(scene)).toBe("0");
+      expect(scene.troubles).toMatchObject([
+        { during: "alerting", reason: expect.stringContaining("oldest holder of 1 shared lock,") },
+      ]);
+      await sleep(SHORT.ttlMs);
+      await scene.minutes(1);
+      expect([await readComplete(scene), scene.troubles.length]).toEqual(["1", 1]);
+    },
+  );
 
   it("the check is complete with up to 100 holders per lock and 50 shared locks", async () => {
     const scene = await startScene(fixture);

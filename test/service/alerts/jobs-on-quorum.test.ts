@@ -85,17 +85,20 @@ onEveryEngine("monitoring jobs whose locks are stored on a quorum", (fixture) =>
   it.each([
     { nodeCount: 3, otherKeys: 80_000 },
     { nodeCount: 5, otherKeys: 40_000 },
-  ])("an alert check makes fewer than 50 requests while scanning $nodeCount nodes with many keys", async (size) => {
-    const { scene, begin, kill } = await startOnQuorum(fixture, size);
-    onTestFinished(kill);
-    await begin("import");
-    await scene.fail("backup");
-    await sleep(90_000);
-    for (let minute = 0; minute < 6; minute++) {
-      expect((await scene.call("GET", "/healthz")).requests).toBeLessThan(50);
-      expect(scene.alerts).toMatchObject([{ name: "backup" }]);
-      await sleep(MINUTE_MS);
-    }
-    expect((await scene.call("GET", "/v1/stuck")).json.locks).toMatchObject({ total: 1, complete: true });
-  });
+  ])(
+    "an alert check makes fewer than 50 requests while scanning $nodeCount nodes with many keys",
+    async (size) => {
+      const { scene, begin, kill } = await startOnQuorum(fixture, size);
+      onTestFinished(kill);
+      await begin("import");
+      await scene.fail("backup");
+      await sleep(90_000);
+      for (let minute = 0; minute < 6; minute++) {
+        expect((await scene.call("GET", "/healthz")).requests).toBeLessThan(50);
+        expect(scene.alerts).toMatchObject([{ name: "backup" }]);
+        await sleep(MINUTE_MS);
+      }
+      expect((await scene.call("GET", "/v1/stuck")).json.locks).toMatchObject({ total: 1, complete: true });
+    },
+  );
 });

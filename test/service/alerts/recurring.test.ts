@@ -5,20 +5,23 @@ import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 import { FOR_A_DAY, MINUTE_MS, sleep, startScene } from "./fixture.ts";
 
 onEveryEngine("alerts for recurring problems", (fixture) => {
-  it.each([1, 3])("a semaphore's long-hold alert is resolved while %i newer holders remain, and their long hold is reported", async (count) => {
-    const scene = await startScene(fixture);
-    const pool = scene.locks().semaphore("pool", { permits: 20 });
-    const first = await pool.acquire({ ...FOR_A_DAY, metadata: { host: "stuck-1" } });
-    await sleep(61 * MINUTE_MS);
-    await scene.minutes(1);
-    for (let i = 0; i < count; i++) await pool.acquire({ ...FOR_A_DAY, metadata: { host: "stuck-2" } });
-    await first.release();
-    await scene.minutes(6);
-    expect(scene.resolved).toMatchObject([{ text: expect.stringContaining("stuck-1") }]);
-    await sleep(55 * MINUTE_MS);
-    await scene.minutes(1);
-    expect(scene.alerts.map(({ text }) => /stuck-\d/.exec(text)?.[0])).toEqual(["stuck-1", "stuck-2"]);
-  });
+  it.each([1, 3])(
+    "a semaphore's long-hold alert is resolved while %i newer holders remain, and their long hold is reported",
+    async (count) => {
+      const scene = await startScene(fixture);
+      const pool = scene.locks().semaphore("pool", { permits: 20 });
+      const first = await pool.acquire({ ...FOR_A_DAY, metadata: { host: "stuck-1" } });
+      await sleep(61 * MINUTE_MS);
+      await scene.minutes(1);
+      for (let i = 0; i < count; i++) await pool.acquire({ ...FOR_A_DAY, metadata: { host: "stuck-2" } });
+      await first.release();
+      await scene.minutes(6);
+      expect(scene.resolved).toMatchObject([{ text: expect.stringContaining("stuck-1") }]);
+      await sleep(55 * MINUTE_MS);
+      await scene.minutes(1);
+      expect(scene.alerts.map(({ text }) => /stuck-\d/.exec(text)?.[0])).toEqual(["stuck-1", "stuck-2"]);
+    },
+  );
 
   it("successive long holds of a semaphore get different alert IDs, so receivers don't drop them as duplicates", async () => {
     const scene = await startScene(fixture);

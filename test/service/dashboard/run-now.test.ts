@@ -82,24 +82,27 @@ onRealEngine(`the command that the dashboard's "Run again" dialog suggests`, (f)
   it.each([
     ["first", 0],
     ["second", 1],
-  ])("on Cloudflare, reruns only the %s of two simultaneous triggers if that one failed", async (_, failing) => {
-    const job = f.name();
-    const scheduledTime = Math.floor(Date.now() / 3_600_000) * 3_600_000;
-    const deliverBoth = async (workOf: (trigger: number) => () => unknown) => {
-      for (const [i, cron] of ["0 * * * *", "*/30 * * * *"].entries())
-        await cloudflareCron(job, workOf(i))({ cron, scheduledTime }, env(), { waitUntil() {} }).catch(
-          () => {},
-        );
-    };
-    const work = vi.fn();
-    await deliverBoth((i) => (i === failing ? fails("down") : work));
-    await runCall(job, work);
-    expect(work).toHaveBeenCalledTimes(2);
-    expect(work).toHaveBeenLastCalledWith(env(), expect.objectContaining({ job }));
-    await deliverBoth(() => work);
-    expect(work).toHaveBeenCalledTimes(2);
-    expect((await occurrencesOf(job)).size).toBe(2);
-  });
+  ])(
+    "on Cloudflare, reruns only the %s of two simultaneous triggers if that one failed",
+    async (_, failing) => {
+      const job = f.name();
+      const scheduledTime = Math.floor(Date.now() / 3_600_000) * 3_600_000;
+      const deliverBoth = async (workOf: (trigger: number) => () => unknown) => {
+        for (const [i, cron] of ["0 * * * *", "*/30 * * * *"].entries())
+          await cloudflareCron(job, workOf(i))({ cron, scheduledTime }, env(), { waitUntil() {} }).catch(
+            () => {},
+          );
+      };
+      const work = vi.fn();
+      await deliverBoth((i) => (i === failing ? fails("down") : work));
+      await runCall(job, work);
+      expect(work).toHaveBeenCalledTimes(2);
+      expect(work).toHaveBeenLastCalledWith(env(), expect.objectContaining({ job }));
+      await deliverBoth(() => work);
+      expect(work).toHaveBeenCalledTimes(2);
+      expect((await occurrencesOf(job)).size).toBe(2);
+    },
+  );
 
   it.each([{}, { host: "web-1" }])(
     "is a cron.run() call for a job that was run by createCron with the options %j",

@@ -199,14 +199,17 @@ describe("the Durable Object binding", () => {
     ["Counter", "must point to the HoldfastObject class"],
     ["WithoutFetch", "must point to the HoldfastObject class"],
     ["WithoutSqlite", "with SQLite storage"],
-  ])("rejects an invalid binding (%s) with an error that shows the required configuration", async (binding, problem) => {
-    const error = await callInWorker(runtime, "inspectWith", binding).catch((error: unknown) => error);
-    expect(error).toMatchObject(invalid(problem));
-    expect(error).toMatchObject(
-      invalid('"HoldfastObject": { "type": "durable-object", "storage": "sqlite" }'),
-    );
-    expect(error).toMatchObject(invalid('"new_sqlite_classes": ["HoldfastObject"]'));
-  });
+  ])(
+    "rejects an invalid binding (%s) with an error that shows the required configuration",
+    async (binding, problem) => {
+      const error = await callInWorker(runtime, "inspectWith", binding).catch((error: unknown) => error);
+      expect(error).toMatchObject(invalid(problem));
+      expect(error).toMatchObject(
+        invalid('"HoldfastObject": { "type": "durable-object", "storage": "sqlite" }'),
+      );
+      expect(error).toMatchObject(invalid('"new_sqlite_classes": ["HoldfastObject"]'));
+    },
+  );
 
   it("rejects with unavailable and names the likely cause if the main module doesn't export the class", async () => {
     await expect(callInWorker(runtime, "inspectWith", "NotExported")).rejects.toMatchObject({
@@ -240,7 +243,11 @@ describe("the Durable Object binding", () => {
     type Env = { HOLDFAST: HoldfastBinding };
 
     it.each([
-      ["passed directly as the store option", { store: real }, "For this binding, use durableObjectStore(env.HOLDFAST)"],
+      [
+        "passed directly as the store option",
+        { store: real },
+        "For this binding, use durableObjectStore(env.HOLDFAST)",
+      ],
       [
         "returned directly by the store function",
         { store: (_: unknown, env: Env) => env.HOLDFAST },
@@ -252,7 +259,11 @@ describe("the Durable Object binding", () => {
         "gets env as its second argument",
       ],
       ["only in env (says no database was found)", {}, `${wrapper} found no database`],
-      ["only in env (suggests a store function)", {}, "{ store: (_, env) => durableObjectStore(env.HOLDFAST) }"],
+      [
+        "only in env (suggests a store function)",
+        {},
+        "{ store: (_, env) => durableObjectStore(env.HOLDFAST) }",
+      ],
     ])("the error explains the mistake if the binding is %s", async (_, options, advice) => {
       await expect(callWith(options)).rejects.toMatchObject(invalid(advice));
     });
@@ -261,16 +272,19 @@ describe("the Durable Object binding", () => {
   it.each([
     ["idempotency", () => idempotency()],
     ["lockRoute", () => lockRoute(() => "order")],
-  ])("Hono's %s middleware suggests a store function using c.env if no store is passed", async (name, middleware) => {
-    vi.stubGlobal("WebSocketPair", class {});
-    onTestFinished(() => void vi.unstubAllGlobals());
-    const app = new Hono()
-      .use(middleware() as MiddlewareHandler)
-      .onError((error, c) => c.text(error.message, 500));
-    const answer = await (await app.request("/", POST, { HOLDFAST: real })).text();
-    expect(answer).toContain(`${name} found no database`);
-    expect(answer).toContain("{ store: (c) => durableObjectStore(c.env.HOLDFAST) }");
-  });
+  ])(
+    "Hono's %s middleware suggests a store function using c.env if no store is passed",
+    async (name, middleware) => {
+      vi.stubGlobal("WebSocketPair", class {});
+      onTestFinished(() => void vi.unstubAllGlobals());
+      const app = new Hono()
+        .use(middleware() as MiddlewareHandler)
+        .onError((error, c) => c.text(error.message, 500));
+      const answer = await (await app.request("/", POST, { HOLDFAST: real })).text();
+      expect(answer).toContain(`${name} found no database`);
+      expect(answer).toContain("{ store: (c) => durableObjectStore(c.env.HOLDFAST) }");
+    },
+  );
 
   it("can be replaced by memoryStore() in Node tests, as the missing-binding error suggests", async () => {
     const env = { HOLDFAST: memoryStore() };

@@ -31,9 +31,12 @@ it.each([
   ["Durable Object is overloaded.", { overloaded: true, retryable: true }, "unavailable"],
   ["Too many subrequests.", {}, "unavailable"],
   ["internal error; reference = 7r2kq", {}, "unavailable"],
-])("after the error %j with flags %j, the outcome of lockedIfPossible is %s", async (message, flags, outcome) => {
-  expect(await outcomeOf(failingWith(message, flags), "name", { waitMs: 1000 })).toBe(outcome);
-});
+])(
+  "after the error %j with flags %j, the outcome of lockedIfPossible is %s",
+  async (message, flags, outcome) => {
+    expect(await outcomeOf(failingWith(message, flags), "name", { waitMs: 1000 })).toBe(outcome);
+  },
+);
 
 it("lockedIfPossible rejects with invalid-argument if the binding is missing", async () => {
   const locks = createLocks({ store: durableObjectStore(undefined as never) });

@@ -77,14 +77,19 @@ describe("compatibility with version 1 of the protocol and storage format", () =
   it.each([
     ["*/5 * * * *", 90],
     ["0 0 1 1 *", 365 + 90],
-  ])("a version 1 begin call keeps a job with the schedule %s listed for at least %i days", async (schedule, days) => {
-    const { namespace } = newNamespace();
-    const { call } = CALLS.find(({ call, answer }) => call.command === "begin" && answer.reply.attempt === 1);
-    await post(namespace, { ...call, namespace, args: [{ ...call.args[0], schedule }] });
-    const store = objectStore(runtime, { now: () => START_MS + days * 86_400_000 });
-    const { jobs } = await createCron({ store, namespace }).status();
-    expect(jobs).toMatchObject([{ job: "report", schedule }]);
-  });
+  ])(
+    "a version 1 begin call keeps a job with the schedule %s listed for at least %i days",
+    async (schedule, days) => {
+      const { namespace } = newNamespace();
+      const { call } = CALLS.find(
+        ({ call, answer }) => call.command === "begin" && answer.reply.attempt === 1,
+      );
+      await post(namespace, { ...call, namespace, args: [{ ...call.args[0], schedule }] });
+      const store = objectStore(runtime, { now: () => START_MS + days * 86_400_000 });
+      const { jobs } = await createCron({ store, namespace }).status();
+      expect(jobs).toMatchObject([{ job: "report", schedule }]);
+    },
+  );
 
   it("the current code reads the locks, latches, values, results, and jobs in the recorded rows", async () => {
     const { namespace, store, locks, once, cron } = newNamespace("holdfast");

@@ -32,7 +32,9 @@ describe.concurrent("a Durable Object", () => {
     expect(await lease.release()).toBe("released");
   });
 
-  it("hibernates while a waiter is subscribed, and still notifies the waiter on release", async ({ expect }) => {
+  it("hibernates while a waiter is subscribed, and still notifies the waiter on release", async ({
+    expect,
+  }) => {
     const namespace = crypto.randomUUID();
     const held = await createLocks({ store: objectStore(runtime), namespace }).acquire("name", LONG);
     // This client's clock is frozen, so it doesn't poll. Only a notification can wake it.

@@ -45,18 +45,21 @@ describe("a cron job on the memory store", () => {
   it.each([
     ["default", () => ({})],
     ["caller-supplied", () => ({ locks: createLocks({ store }) })],
-  ])("is reported as abandoned after its process dies, when read by a cron client with %s locks", async (_, locks) => {
-    const doomed = killable(store);
-    createCron({ store: doomed.store })
-      .run(report, () => new Promise(() => {}))
-      .catch(() => {});
-    await vi.advanceTimersByTimeAsync(1000);
-    const cron = createCron({ store, ...locks() });
-    expect(await cron.history("report")).toMatchObject([{ state: "running" }]);
-    await doomed.die();
-    await vi.advanceTimersByTimeAsync(31_000);
-    expect(await cron.history("report")).toMatchObject([{ state: "abandoned" }]);
-  });
+  ])(
+    "is reported as abandoned after its process dies, when read by a cron client with %s locks",
+    async (_, locks) => {
+      const doomed = killable(store);
+      createCron({ store: doomed.store })
+        .run(report, () => new Promise(() => {}))
+        .catch(() => {});
+      await vi.advanceTimersByTimeAsync(1000);
+      const cron = createCron({ store, ...locks() });
+      expect(await cron.history("report")).toMatchObject([{ state: "running" }]);
+      await doomed.die();
+      await vi.advanceTimersByTimeAsync(31_000);
+      expect(await cron.history("report")).toMatchObject([{ state: "abandoned" }]);
+    },
+  );
 
   it.each([
     ["no schedule", 7, { occurrence: "first" }],

@@ -236,11 +236,14 @@ describe("memory store errors", () => {
     });
   });
 
-  it.each([{ now: 0 }, { clock: Date.now }, null])("P12 memoryStore throws invalid-argument for the options %j", (options) => {
-    expect(() => memoryStore(options as never)).toThrow(
-      expect.objectContaining({ code: "invalid-argument" }),
-    );
-  });
+  it.each([{ now: 0 }, { clock: Date.now }, null])(
+    "P12 memoryStore throws invalid-argument for the options %j",
+    (options) => {
+      expect(() => memoryStore(options as never)).toThrow(
+        expect.objectContaining({ code: "invalid-argument" }),
+      );
+    },
+  );
 
   it("acquire rejects with the abort reason and takes no lock if its signal is already aborted", async () => {
     await expect(client().acquire("order", { signal: AbortSignal.abort("enough") })).rejects.toBe("enough");

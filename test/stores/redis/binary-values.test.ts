@@ -73,18 +73,21 @@ describe.each(Object.entries(STORES))("binary and edge-case values with %s", (_,
     expect([await hexOf(key), (await locks.inspect(key)).holders]).toEqual([hex, []]);
   });
 
-  it.each(["", "é😀", "\uFFFD and \uFFFD\uFFFD"])("update, transaction, and guard.get read the text %j unchanged", async (text) => {
-    const [store, key] = [await make(server), await keyWith(Buffer.from(text).toString("hex"))];
-    const locks = createLocks({ store });
-    expect(await locks.update(key, (value) => value)).toBe(text);
-    const { readReplies } = await locks.transaction(key, [["MGET", key, "missing", key]], () => {});
-    expect(readReplies).toEqual([[text, null, text]]);
-    expect(await createGuard({ store }).get(key, { fence: 1 })).toEqual({
-      outcome: "read",
-      fence: 1,
-      value: text,
-    });
-  });
+  it.each(["", "é😀", "\uFFFD and \uFFFD\uFFFD"])(
+    "update, transaction, and guard.get read the text %j unchanged",
+    async (text) => {
+      const [store, key] = [await make(server), await keyWith(Buffer.from(text).toString("hex"))];
+      const locks = createLocks({ store });
+      expect(await locks.update(key, (value) => value)).toBe(text);
+      const { readReplies } = await locks.transaction(key, [["MGET", key, "missing", key]], () => {});
+      expect(readReplies).toEqual([[text, null, text]]);
+      expect(await createGuard({ store }).get(key, { fence: 1 })).toEqual({
+        outcome: "read",
+        fence: 1,
+        value: text,
+      });
+    },
+  );
 
   it("update doesn't strip a stored byte-order mark if the callback returns its input", async () => {
     const key = await keyWith("efbbbf61");

@@ -16,12 +16,15 @@ const foreign = [undefined, null, "redis://127.0.0.1", {}];
 test.each([
   [ioredisStore, "ioredisStore(new Redis(url))", [{ status: "ready" }, createClient(), offline().pipeline()]],
   [nodeRedisStore, "createClient({ url }).connect()", [{ isOpen: true }, offline(), createClient().multi()]],
-])("%o throws if its argument isn't a supported client, and the error says what to pass", (store, right, others) => {
-  for (const client of [...foreign, ...others])
-    expect(() => store(client as never)).toThrow(
-      expect.objectContaining({ code: "invalid-argument", message: expect.stringContaining(right) }),
-    );
-});
+])(
+  "%o throws if its argument isn't a supported client, and the error says what to pass",
+  (store, right, others) => {
+    for (const client of [...foreign, ...others])
+      expect(() => store(client as never)).toThrow(
+        expect.objectContaining({ code: "invalid-argument", message: expect.stringContaining(right) }),
+      );
+  },
+);
 
 test.each([{ timeoutMs: 0 }, { timeout: 1 }, null])(
   "P12 ioredisStore and nodeRedisStore throw immediately for the invalid options %j",
@@ -107,17 +110,20 @@ describe("a store's Redis client", () => {
   test.each([
     ["6", (port: number) => new Redis({ port, retryStrategy: () => 60_000 })],
     ["5", (port: number) => new Redis5({ port, retryStrategy: () => 60_000 })],
-  ])("a request rejects and says to create a new client if ioredis %s was disconnected while reconnecting", async (_, connect) => {
-    const closing = createServer((socket) => socket.destroy()).listen(0, "127.0.0.1");
-    await once(closing, "listening");
-    const client = connect((closing.address() as AddressInfo).port);
-    client.on("error", () => {});
-    await expect.poll(() => client.status).toBe("reconnecting");
-    client.disconnect();
-    closing.close();
-    const store = ioredisStore(client, { retry: { retries: 0 }, timeoutMs: 1000 });
-    await expect(run(store)).rejects.toMatchObject(refused("Create a new one"));
-  });
+  ])(
+    "a request rejects and says to create a new client if ioredis %s was disconnected while reconnecting",
+    async (_, connect) => {
+      const closing = createServer((socket) => socket.destroy()).listen(0, "127.0.0.1");
+      await once(closing, "listening");
+      const client = connect((closing.address() as AddressInfo).port);
+      client.on("error", () => {});
+      await expect.poll(() => client.status).toBe("reconnecting");
+      client.disconnect();
+      closing.close();
+      const store = ioredisStore(client, { retry: { retries: 0 }, timeoutMs: 1000 });
+      await expect(run(store)).rejects.toMatchObject(refused("Create a new one"));
+    },
+  );
 
   test("a request rejects with invalid-argument if ioredis is in subscriber or monitor mode", async () => {
     const subscriber = clients.ioredis(server, { protocol: 2 });

@@ -27,13 +27,19 @@ describe.runIf(realRedis())("isFirst", () => {
   });
   afterAll(() => Promise.all([server?.stop(), cluster?.stop()]));
 
-  test.each(Object.entries(singleStores(clients)))("returns true for exactly one of two concurrent callers with %s", async (_, make) => {
-    await expectOneFirstForEachKey([await make(server), await make(server)]);
-  });
+  test.each(Object.entries(singleStores(clients)))(
+    "returns true for exactly one of two concurrent callers with %s",
+    async (_, make) => {
+      await expectOneFirstForEachKey([await make(server), await make(server)]);
+    },
+  );
 
-  test.each(Object.entries(clusterStores(clients)))("returns true for exactly one of two concurrent callers with %s on a cluster", async (_, make) => {
-    await expectOneFirstForEachKey([await make(cluster), await make(cluster)]);
-  });
+  test.each(Object.entries(clusterStores(clients)))(
+    "returns true for exactly one of two concurrent callers with %s on a cluster",
+    async (_, make) => {
+      await expectOneFirstForEachKey([await make(cluster), await make(cluster)]);
+    },
+  );
 
   test("returns true for exactly one of two concurrent callers with a custom store that only implements run", async () => {
     const client = clients.ioredis(server);

@@ -30,10 +30,13 @@ test.each([
   ["sentinel", createSentinel({ name: "main", sentinelRootNodes })],
   ["5 client", createClient5()],
   ["5 cluster", createCluster5({ rootNodes })],
-])("additional stores add no listeners if they use withCommandOptions views of one node-redis %s", (_, client) => {
-  const viewable = client as ReturnType<typeof createClient>;
-  expectNoLeak(viewable, () => nodeRedisStore(viewable.withCommandOptions({ timeout: 1000 })));
-});
+])(
+  "additional stores add no listeners if they use withCommandOptions views of one node-redis %s",
+  (_, client) => {
+    const viewable = client as ReturnType<typeof createClient>;
+    expectNoLeak(viewable, () => nodeRedisStore(viewable.withCommandOptions({ timeout: 1000 })));
+  },
+);
 
 test.each([
   ["client", new Redis({ lazyConnect: true })],

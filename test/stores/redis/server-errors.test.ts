@@ -152,10 +152,18 @@ describe.each(Object.entries(stores))("errors from unsupported or failing server
       "refused",
       "Redis 6.2 or newer",
     ],
-    ["a cluster node reached with a non-cluster client", ["MOVED 1234 10.0.0.1:6379"], "refused", "use new Cluster"],
+    [
+      "a cluster node reached with a non-cluster client",
+      ["MOVED 1234 10.0.0.1:6379"],
+      "refused",
+      "use new Cluster",
+    ],
     ["a proxy whose upstream server is down", ["upstream failure"], "unavailable", "didn't respond"],
   ];
-  test.each(cases)("acquire rejects with an error that explains the problem for %s", async (_, errors, code, cure) => {
-    expect(await refusal(connect(await answering(...errors)))).toMatchObject(says(code, cure));
-  });
+  test.each(cases)(
+    "acquire rejects with an error that explains the problem for %s",
+    async (_, errors, code, cure) => {
+      expect(await refusal(connect(await answering(...errors)))).toMatchObject(says(code, cure));
+    },
+  );
 });

@@ -57,14 +57,19 @@ describe.each(STORES)("%s with a self-hosted REST server", (_, makeStore) => {
     await expect(locks.acquire("a", { signal: caller.signal })).rejects.toBe("still retrying");
   });
 
-  test.each(["10.1.2.3", "[::1]", "cache"])("omits the Redis host and port from the error if the proxy can't reach %s", async (host) => {
-    const body = JSON.stringify({ error: `dial tcp ${host}:6379: connect: connection refused` });
-    await using proxy = await serve((_, response) => response.writeHead(400).end(body));
-    const store = makeStore({ url: proxy.url, token: "a-token" });
-    const error = await store.run(await createScript("return 1"), [], [], { patienceMs: 0 }).catch((e) => e);
-    expect(error).toBeInstanceOf(OutageError);
-    for (const part of [host, "6379"]) expect(error.message).not.toContain(part);
-  });
+  test.each(["10.1.2.3", "[::1]", "cache"])(
+    "omits the Redis host and port from the error if the proxy can't reach %s",
+    async (host) => {
+      const body = JSON.stringify({ error: `dial tcp ${host}:6379: connect: connection refused` });
+      await using proxy = await serve((_, response) => response.writeHead(400).end(body));
+      const store = makeStore({ url: proxy.url, token: "a-token" });
+      const error = await store
+        .run(await createScript("return 1"), [], [], { patienceMs: 0 })
+        .catch((e) => e);
+      expect(error).toBeInstanceOf(OutageError);
+      for (const part of [host, "6379"]) expect(error.message).not.toContain(part);
+    },
+  );
 
   test("rejects without retrying for the full patienceMs if the URL path is wrong or the script fails", async () => {
     const script = await createScript("return redis.error_reply('cannot connect the dots')");
@@ -170,15 +175,18 @@ describe("the PING that upstashStore sends to diagnose an error", () => {
     [401, "Account disabled"],
     [403, "Account disabled"],
     [503, "Something else"],
-  ])("doesn't replace the server's original error message if the PING gets HTTP %i with %j", async (status, error) => {
-    await using proxy = await serve(async (request, response) => {
-      const isPing = (await text(request)) === '["PING"]';
-      response.writeHead(isPing ? status : 403);
-      response.end(JSON.stringify({ error: isPing ? error : "Account disabled" }));
-    });
-    const store = makeStore({ url: proxy.url, token: "a-token" });
-    await expect(store.run(await createScript("return 1"), [], [])).rejects.toThrow("Account disabled");
-  });
+  ])(
+    "doesn't replace the server's original error message if the PING gets HTTP %i with %j",
+    async (status, error) => {
+      await using proxy = await serve(async (request, response) => {
+        const isPing = (await text(request)) === '["PING"]';
+        response.writeHead(isPing ? status : 403);
+        response.end(JSON.stringify({ error: isPing ? error : "Account disabled" }));
+      });
+      const store = makeStore({ url: proxy.url, token: "a-token" });
+      await expect(store.run(await createScript("return 1"), [], [])).rejects.toThrow("Account disabled");
+    },
+  );
 });
 
 test("upstashStore keeps retrying if only requests that bypass the client's middleware are rejected", async () => {

@@ -21,15 +21,18 @@ test("the price table in docs/concepts/costs.md matches the measured steady-stat
 const CRON_GUIDES = ["docs/guides/cron.md", ...globSync("docs/guides/cron/*.md", { cwd: ROOT })];
 const WITH_THREE_SERVERS = /\b(cron|node|command-line)\.md$/;
 
-test.each(CRON_GUIDES)("%s states the shortest job interval that fits in the Upstash free tier", async (page) => {
-  const runs = [prices.eachMinute.run, ...(WITH_THREE_SERVERS.test(page) ? [prices.threeServers] : [])];
-  await expectFigures(
-    page,
-    "costs.md#upstash-pricing-and-the-free-tier",
-    /\d+(?=[\s-]min)/g,
-    runs.map(freeEveryMinutes),
-  );
-});
+test.each(CRON_GUIDES)(
+  "%s states the shortest job interval that fits in the Upstash free tier",
+  async (page) => {
+    const runs = [prices.eachMinute.run, ...(WITH_THREE_SERVERS.test(page) ? [prices.threeServers] : [])];
+    await expectFigures(
+      page,
+      "costs.md#upstash-pricing-and-the-free-tier",
+      /\d+(?=[\s-]min)/g,
+      runs.map(freeEveryMinutes),
+    );
+  },
+);
 
 test("holding an editor lock with useLock costs about 3,800 commands an hour, as docs/guides/service/costs.md says", async () => {
   const lease = await measureEditor(false);

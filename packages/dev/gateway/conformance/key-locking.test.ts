@@ -249,13 +249,33 @@ onEveryEngine(
       (await server.wire.run("EVAL", script, "1", key, built)).json;
 
     it.each([
-      ["allows an undeclared key that shares a declared key's hash tag", "{queue}:wait", "{queue}:active", true],
-      ["allows an undeclared key whose hash tag is a declared key's full name", "queue", "{queue}:active", true],
-      ["allows an undeclared key with a matching hash tag in the middle", "a{queue}", "b{queue}c{other}", true],
+      [
+        "allows an undeclared key that shares a declared key's hash tag",
+        "{queue}:wait",
+        "{queue}:active",
+        true,
+      ],
+      [
+        "allows an undeclared key whose hash tag is a declared key's full name",
+        "queue",
+        "{queue}:active",
+        true,
+      ],
+      [
+        "allows an undeclared key with a matching hash tag in the middle",
+        "a{queue}",
+        "b{queue}c{other}",
+        true,
+      ],
       ["rejects an undeclared key with a different hash tag", "{queue}:wait", "{other}:active", false],
       ["rejects an undeclared key with no hash tag", "{queue}:wait", "queue", false],
       ["rejects an undeclared key with an empty hash tag", "{}:wait", "{}:active", false],
-      ["rejects an undeclared key that matches only in its second pair of braces", "{queue}:wait", "{other}:{queue}", false],
+      [
+        "rejects an undeclared key that matches only in its second pair of braces",
+        "{queue}:wait",
+        "{other}:{queue}",
+        false,
+      ],
     ])("%s", async (_, named, built, allowed) => {
       expect(await evaluate(flagged(INCR), named, built)).toEqual(allowed ? { result: 1 } : dynamic(built));
       expect(await server.gateway.command("DBSIZE")).toBe(allowed ? 1 : 0);

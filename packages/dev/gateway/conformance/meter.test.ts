@@ -30,21 +30,24 @@ onEveryEngine("the gateway's usage meter", (server) => {
   it.each([
     ["plain", SCRIPT],
     ["allow-key-locking", `#!lua flags=allow-key-locking\n${SCRIPT}`],
-  ])("bills 4 commands for a %s script that makes 3 calls, and 2 extra for a transaction", async (_, script) => {
-    const keysAndArgs = ["1", "key", "value"];
-    const { json } = await server.wire.run("SCRIPT", "LOAD", script);
-    const byDigest = ["EVALSHA", (json as { result: string }).result, ...keysAndArgs];
-    const bySource = ["EVAL", script, ...keysAndArgs];
-    await server.gateway.meter.reset();
-    await server.wire.run(...bySource);
-    expect(await read()).toMatchObject({ requests: 1, commands: 1, billedCommands: 4 });
-    await server.wire.run(...byDigest);
-    expect(await read()).toMatchObject({ requests: 2, commands: 2, billedCommands: 8 });
-    await server.wire.pipeline([byDigest, bySource, ["GET", "key"]]);
-    expect(await read()).toMatchObject({ requests: 3, commands: 5, billedCommands: 17 });
-    await server.wire.multiExec([byDigest, ["SET", "key", "value"]]);
-    expect(await read()).toMatchObject({ requests: 4, commands: 7, billedCommands: 24 });
-  });
+  ])(
+    "bills 4 commands for a %s script that makes 3 calls, and 2 extra for a transaction",
+    async (_, script) => {
+      const keysAndArgs = ["1", "key", "value"];
+      const { json } = await server.wire.run("SCRIPT", "LOAD", script);
+      const byDigest = ["EVALSHA", (json as { result: string }).result, ...keysAndArgs];
+      const bySource = ["EVAL", script, ...keysAndArgs];
+      await server.gateway.meter.reset();
+      await server.wire.run(...bySource);
+      expect(await read()).toMatchObject({ requests: 1, commands: 1, billedCommands: 4 });
+      await server.wire.run(...byDigest);
+      expect(await read()).toMatchObject({ requests: 2, commands: 2, billedCommands: 8 });
+      await server.wire.pipeline([byDigest, bySource, ["GET", "key"]]);
+      expect(await read()).toMatchObject({ requests: 3, commands: 5, billedCommands: 17 });
+      await server.wire.multiExec([byDigest, ["SET", "key", "value"]]);
+      expect(await read()).toMatchObject({ requests: 4, commands: 7, billedCommands: 24 });
+    },
+  );
 
   it.each([
     ["a failed redis.pcall like a successful call", 2, ["EVAL", "redis.pcall('INCR', KEYS[1])", "1", "text"]],

@@ -64,7 +64,13 @@ onEveryEngine("gateway REST request handling", (server) => {
     ["uses the raw body as the last argument", "/set/key", "key", everyByte, { body: everyByte }],
     ["passes a JSON body unchanged", "/set/key", "key", '["a", 1]\n', { body: '["a", 1]\n' }],
     ["adds no argument for a POST without a body", "/set/key/value", "key", "value", { method: "POST" }],
-    ["appends query parameters after the body", "/set/key?_token=ignored&EX=100&NX", "key", "value", { body: "value" }],
+    [
+      "appends query parameters after the body",
+      "/set/key?_token=ignored&EX=100&NX",
+      "key",
+      "value",
+      { body: "value" },
+    ],
     ["decodes query parameters", "/mset?key=1&a%20b=f%3D", "a b", "f="],
   ])("for a command in the URL path, %s", async (_, path, key, value, ask) => {
     expect((await server.wire.ask(path, ask)).json).toEqual({ result: "OK" });
@@ -100,13 +106,16 @@ onEveryEngine("gateway REST request handling", (server) => {
     ["/pipeline", badBatches],
     ["/multi-exec", badBatches],
     ["/set/key/%zz", [""]],
-  ])("responds with 400 and runs no command if a request to %s has a malformed body or path", async (path, bodies) => {
-    for (const body of bodies) {
-      const { status, json } = await server.wire.ask(path, { method: "POST", body });
-      expect([status, json], JSON.stringify(body)).toStrictEqual([400, { error: expect.any(String) }]);
-    }
-    expect(await server.gateway.command("EXISTS", "key")).toBe(0);
-  });
+  ])(
+    "responds with 400 and runs no command if a request to %s has a malformed body or path",
+    async (path, bodies) => {
+      for (const body of bodies) {
+        const { status, json } = await server.wire.ask(path, { method: "POST", body });
+        expect([status, json], JSON.stringify(body)).toStrictEqual([400, { error: expect.any(String) }]);
+      }
+      expect(await server.gateway.command("EXISTS", "key")).toBe(0);
+    },
+  );
 
   describe("commands that need a dedicated connection", () => {
     const commands =

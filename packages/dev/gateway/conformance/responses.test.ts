@@ -64,16 +64,19 @@ onEveryEngine(
       [lua("return {redis.status_reply('OK'), 'OK', {'OK'}}"), ["OK", "OK", ["OK"]]],
       ["ECHO ?>?>".split(" "), "?>?>"],
       ["ECHO ".split(" "), ""],
-    ])("the result of %j keeps its RESP2 type, with strings base64-encoded on request", async (command, result) => {
-      await server.wire.pipeline([
-        ["SET", "text", "12"],
-        ["ZADD", "scores", "99.5", "a", "1e20", "b"],
-        ["HSET", "hash", "a", "1", "b", "Grüße"],
-        ["XADD", "stream", "1-1", "field", "value"],
-      ]);
-      expect((await server.wire.run(...command)).json).toEqual({ result });
-      expect((await server.wire.run64(...command)).json).toEqual({ result: encoded(result) });
-    });
+    ])(
+      "the result of %j keeps its RESP2 type, with strings base64-encoded on request",
+      async (command, result) => {
+        await server.wire.pipeline([
+          ["SET", "text", "12"],
+          ["ZADD", "scores", "99.5", "a", "1e20", "b"],
+          ["HSET", "hash", "a", "1", "b", "Grüße"],
+          ["XADD", "stream", "1-1", "field", "value"],
+        ]);
+        expect((await server.wire.run(...command)).json).toEqual({ result });
+        expect((await server.wire.run64(...command)).json).toEqual({ result: encoded(result) });
+      },
+    );
 
     it("a top-level OK result is never base64-encoded, because clients don't decode it", async () => {
       expect((await server.wire.run64(...SET)).json).toEqual({ result: "OK" });
@@ -116,17 +119,20 @@ onEveryEngine(
       [["evalsha_ro", "0".repeat(40), "0"], NO_SCRIPT],
       [["NO-SUCH-COMMAND", "x"], expect.stringMatching(/^ERR unknown command 'NO-SUCH-COMMAND'/)],
       [["WATCH", "key"], expect.stringMatching(/^ERR Command is not available/)],
-    ])("the failing command %j returns its error message and doesn't stop the rest of a pipeline", async (command, error) => {
-      await server.wire.run(...SET);
-      const { status, json } = await server.wire.run(...command);
-      expect([status, json]).toStrictEqual([400, { error }]);
-      expect((await server.wire.run64(...command)).json, "never in base64").toEqual({ error });
-      const batch = await server.wire.pipeline([command, ["GET", "key"], ["GET", "none"]]);
-      expect([batch.status, batch.json]).toStrictEqual([
-        200,
-        [{ error }, { result: "value" }, { result: null }],
-      ]);
-    });
+    ])(
+      "the failing command %j returns its error message and doesn't stop the rest of a pipeline",
+      async (command, error) => {
+        await server.wire.run(...SET);
+        const { status, json } = await server.wire.run(...command);
+        expect([status, json]).toStrictEqual([400, { error }]);
+        expect((await server.wire.run64(...command)).json, "never in base64").toEqual({ error });
+        const batch = await server.wire.pipeline([command, ["GET", "key"], ["GET", "none"]]);
+        expect([batch.status, batch.json]).toStrictEqual([
+          200,
+          [{ error }, { result: "value" }, { result: null }],
+        ]);
+      },
+    );
 
     it("an error response sent before the request body is read doesn't break the next request", async () => {
       // After a connection failure, clients resend everything up to five times.

@@ -123,15 +123,18 @@ onEveryEngine("fault injection in Lua scripts", (server) => {
     ],
     ["a Lua error", "\nerror('here')"],
     ["a syntax error", "return ("],
-  ])("stop-script doesn't change the reply of a script it doesn't stop, except for line numbers: %s", async (_, script) => {
-    const answer = async () => {
-      const { status, text } = await run(script, "argument");
-      return { status, text: text.replace(/ script: .*on @user_script:\d+\./, "") };
-    };
-    const expected = await answer();
-    stop({ afterCalls: 9 });
-    expect(await answer()).toEqual(expected);
-  });
+  ])(
+    "stop-script doesn't change the reply of a script it doesn't stop, except for line numbers: %s",
+    async (_, script) => {
+      const answer = async () => {
+        const { status, text } = await run(script, "argument");
+        return { status, text: text.replace(/ script: .*on @user_script:\d+\./, "") };
+      };
+      const expected = await answer();
+      stop({ afterCalls: 9 });
+      expect(await answer()).toEqual(expected);
+    },
+  );
 
   it("stop-script can be injected, and its result read, through /admin/faults", async () => {
     const { admin } = server;

@@ -64,13 +64,20 @@ describe("the gateway's local Redis server", () => {
   test.each([
     ["missing", undefined, /the Redis server executable .*nowhere was not found/],
     ["too old", OLD, /redis-server is version 6\.0\.16, but 7 or newer is required/],
-    ["missing a shared library", BROKEN, /redis-server failed to run \(error while loading .*libssl\.so\.3\)/],
-  ])("fails to start with an explanation if the executable set by option or environment variable is %s", async (_, script, message) => {
-    const redisServer = script ? program("redis-server", script) : join(folder, "nowhere");
-    await expect(startGateway({ port: 0, redisServer })).rejects.toThrow(message);
-    vi.stubEnv("HOLDFAST_REDIS_SERVER", redisServer);
-    await expect(startGateway({ port: 0 })).rejects.toThrow(message);
-  });
+    [
+      "missing a shared library",
+      BROKEN,
+      /redis-server failed to run \(error while loading .*libssl\.so\.3\)/,
+    ],
+  ])(
+    "fails to start with an explanation if the executable set by option or environment variable is %s",
+    async (_, script, message) => {
+      const redisServer = script ? program("redis-server", script) : join(folder, "nowhere");
+      await expect(startGateway({ port: 0, redisServer })).rejects.toThrow(message);
+      vi.stubEnv("HOLDFAST_REDIS_SERVER", redisServer);
+      await expect(startGateway({ port: 0 })).rejects.toThrow(message);
+    },
+  );
 
   test.skipIf(redisServerPath() === null)(
     "runs the given executable on 127.0.0.1 and leaves no files behind",

@@ -23,27 +23,30 @@ const acquires: Record<string, Acquire> = {
 };
 
 export function repeatedContract({ enqueue, locks, name, store }: ContractClients): void {
-  it.each(Object.keys(acquires))("P3 acquiring, extending, and releasing a %s take effect once even if every request is sent twice", async (kind) => {
-    const acquire = acquires[kind] as Acquire;
-    const [mine, watch] = [await locks({ store: repeating(await store()) }), await locks()];
-    const lock = name();
-    const unused = { held: false, used: 0, waiting: 0 };
-    const first = await acquire(mine, lock);
-    expect((await watch.inspect(lock)).holders).toHaveLength(1);
-    expect(await first.extend(20_000)).toBeGreaterThan(15_000);
-    expect(await first.release()).toBe("released");
-    expect(await watch.inspect(lock)).toMatchObject(unused);
+  it.each(Object.keys(acquires))(
+    "P3 acquiring, extending, and releasing a %s take effect once even if every request is sent twice",
+    async (kind) => {
+      const acquire = acquires[kind] as Acquire;
+      const [mine, watch] = [await locks({ store: repeating(await store()) }), await locks()];
+      const lock = name();
+      const unused = { held: false, used: 0, waiting: 0 };
+      const first = await acquire(mine, lock);
+      expect((await watch.inspect(lock)).holders).toHaveLength(1);
+      expect(await first.extend(20_000)).toBeGreaterThan(15_000);
+      expect(await first.release()).toBe("released");
+      expect(await watch.inspect(lock)).toMatchObject(unused);
 
-    // To make a reader wait, hold a write lock, because readers don't block each other.
-    const held = await (acquires[kind === "reader" ? "writer" : kind] as Acquire)(await locks(), lock);
-    const [waiting] = await enqueue(lock, () => acquire(mine, lock));
-    await held.release();
-    const lease = (await waiting) as Lease;
-    expect(held.fence).toBeGreaterThan(first.fence);
-    expect(lease.fence).toBeGreaterThan(held.fence);
-    expect(await lease.release()).toBe("released");
-    expect(await watch.inspect(lock)).toMatchObject(unused);
-  });
+      // To make a reader wait, hold a write lock, because readers don't block each other.
+      const held = await (acquires[kind === "reader" ? "writer" : kind] as Acquire)(await locks(), lock);
+      const [waiting] = await enqueue(lock, () => acquire(mine, lock));
+      await held.release();
+      const lease = (await waiting) as Lease;
+      expect(held.fence).toBeGreaterThan(first.fence);
+      expect(lease.fence).toBeGreaterThan(held.fence);
+      expect(await lease.release()).toBe("released");
+      expect(await watch.inspect(lock)).toMatchObject(unused);
+    },
+  );
 }
 
 /** Strings that a client library or proxy might alter. */

@@ -112,13 +112,16 @@ it.each([
   ["hangs", () => new Promise<string>(() => {}), "getToken returned no token within 100 ms"],
   ["throws", () => Promise.reject(new Error("secret")), "getToken failed"],
   ["returns an invalid token", () => "two words", "getToken failed, or did not return a token"],
-])("if getToken %s, the call rejects with an unavailable error that mentions getToken", async (_, getToken, text) => {
-  const { client, asked } = clientOf(getToken as GetToken);
-  const error = await client.acquire("x", { waitMs: 1000 }).catch((error) => error);
-  expect(error).toMatchObject({ code: "unavailable", message: expect.stringContaining(text) });
-  expect(String(error)).not.toContain("secret");
-  expect(asked).toEqual([]);
-});
+])(
+  "if getToken %s, the call rejects with an unavailable error that mentions getToken",
+  async (_, getToken, text) => {
+    const { client, asked } = clientOf(getToken as GetToken);
+    const error = await client.acquire("x", { waitMs: 1000 }).catch((error) => error);
+    expect(error).toMatchObject({ code: "unavailable", message: expect.stringContaining(text) });
+    expect(String(error)).not.toContain("secret");
+    expect(asked).toEqual([]);
+  },
+);
 
 it("the client calls getToken again if the first call hangs", async () => {
   let calls = 0;

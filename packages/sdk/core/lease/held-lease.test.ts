@@ -121,16 +121,19 @@ describe("release", () => {
   it.each([
     ["unavailable", 2],
     ["unauthorized", 1],
-  ] as const)("can be called again after failing with %s (requests sent by the first call: %i)", async (code, requests) => {
-    const { hold, release, work } = leaseFixture();
-    release.mockRejectedValueOnce(new HoldfastError(code, "no"));
-    const lease = hold(TTL_MS);
-    await expect(lease.release()).rejects.toMatchObject({ code });
-    // An unanswered release continues in the background.
-    await Promise.all(work);
-    expect(release).toHaveBeenCalledTimes(requests);
-    expect(await lease.release()).toBe("released");
-  });
+  ] as const)(
+    "can be called again after failing with %s (requests sent by the first call: %i)",
+    async (code, requests) => {
+      const { hold, release, work } = leaseFixture();
+      release.mockRejectedValueOnce(new HoldfastError(code, "no"));
+      const lease = hold(TTL_MS);
+      await expect(lease.release()).rejects.toMatchObject({ code });
+      // An unanswered release continues in the background.
+      await Promise.all(work);
+      expect(release).toHaveBeenCalledTimes(requests);
+      expect(await lease.release()).toBe("released");
+    },
+  );
 
   it("keeps retrying in the background past the original TTL if the lease was extended", async () => {
     const { hold, release, work } = leaseFixture();

@@ -50,11 +50,14 @@ describe("restStore's acks option", () => {
     [two, 5000, 2, ["WAIT", "2", "300"]],
     [two, 101, 2, ["WAIT", "2", "50"]],
     [twoFiles, 5000, [1, 2], ["WAITAOF", "1", "2", "300"]],
-  ])("sends the matching WAIT or WAITAOF command for %j with a request timeout of %d ms", async (acks, attemptMs, result, command) => {
-    const { run, sent } = storeOver(acks, [GRANTED, { result }]);
-    expect(await run({ attemptMs })).toEqual({ value: GRANTED.result });
-    expect(sent.map(([, next]) => next)).toEqual([command]);
-  });
+  ])(
+    "sends the matching WAIT or WAITAOF command for %j with a request timeout of %d ms",
+    async (acks, attemptMs, result, command) => {
+      const { run, sent } = storeOver(acks, [GRANTED, { result }]);
+      expect(await run({ attemptMs })).toEqual({ value: GRANTED.result });
+      expect(sent.map(([, next]) => next)).toEqual([command]);
+    },
+  );
 
   it.each<[AcksOptions, unknown, number, string]>([
     [two, 1, 1, "1 of 2 replicas"],
@@ -62,13 +65,16 @@ describe("restStore's acks option", () => {
     [twoFiles, [0, 5], 2, "2 of 3 append-only files"],
     [twoFiles, [1, 1], 2, "2 of 3 append-only files"],
     [twoFiles, "3", 0, "0 of 3 append-only files"],
-  ])("with %j, rejects with unavailable if the wait returns %j (%d acknowledgments)", async (acks, result, acknowledged, text) => {
-    const { run, sent, notices } = storeOver(acks, [GRANTED, { result }]);
-    const message = expect.stringContaining(`${text} got the write within 300 ms`);
-    expect(await run()).toMatchObject({ error: { name: "HoldfastError", code: "unavailable", message } });
-    expect(notices).toEqual([{ type: "under-replicated", acknowledged, wanted: acks.fsync ? 3 : 2 }]);
-    expect(sent, "nothing to repeat").toHaveLength(1);
-  });
+  ])(
+    "with %j, rejects with unavailable if the wait returns %j (%d acknowledgments)",
+    async (acks, result, acknowledged, text) => {
+      const { run, sent, notices } = storeOver(acks, [GRANTED, { result }]);
+      const message = expect.stringContaining(`${text} got the write within 300 ms`);
+      expect(await run()).toMatchObject({ error: { name: "HoldfastError", code: "unavailable", message } });
+      expect(notices).toEqual([{ type: "under-replicated", acknowledged, wanted: acks.fsync ? 3 : 2 }]);
+      expect(sent, "nothing to repeat").toHaveLength(1);
+    },
+  );
 
   it("sends WAIT again when it falls back from EVALSHA to EVAL", async () => {
     const unknown = { error: "NOSCRIPT No matching script. Please use EVAL." };
@@ -121,13 +127,16 @@ describe("restStore's acks option", () => {
   it.each([
     ["unauthorized", "client|id", [[denied, denied]]],
     ["refused", "multiple connections", [ids(5, 5), ids(5, 6)]],
-  ])("rejects with %s before running the script if the single-connection check fails (%s)", async (code, text, answers) => {
-    const fetch = vi.fn(async () => Response.json(answers[fetch.mock.calls.length - 1]));
-    const store = restStore({ url: "https://store.invalid/db", token: "token", fetch, acks: two });
-    const refusal = { code, message: expect.stringContaining(text) };
-    await expect(store.run(acquireScript, ["key"], ["mutex"])).rejects.toMatchObject(refusal);
-    expect(fetch).toHaveBeenCalledTimes(answers.length);
-  });
+  ])(
+    "rejects with %s before running the script if the single-connection check fails (%s)",
+    async (code, text, answers) => {
+      const fetch = vi.fn(async () => Response.json(answers[fetch.mock.calls.length - 1]));
+      const store = restStore({ url: "https://store.invalid/db", token: "token", fetch, acks: two });
+      const refusal = { code, message: expect.stringContaining(text) };
+      await expect(store.run(acquireScript, ["key"], ["mutex"])).rejects.toMatchObject(refusal);
+      expect(fetch).toHaveBeenCalledTimes(answers.length);
+    },
+  );
 
   it.each<[unknown, string]>([
     [{ timeoutMs: 300 }, "acks.replicas"],

@@ -114,13 +114,16 @@ it("batchRequests keeps each batch under 1 MB and sends a larger command alone",
 it.each([
   ["an error reply", async (): Promise<SendOutcome[]> => [{ error: "ERR failed to parse command" }]],
   ["HTTP 400", () => Promise.reject(new HoldfastError("refused", "the store answered HTTP 400"))],
-])("batchRequests fails only the command that caused its whole batch to be rejected with %s", async (_, refuse) => {
-  const send = batchRequests(clock, async (commands) =>
-    commands.some(([name]) => name === "c50") ? refuse() : commands.map(([result = ""]) => ({ result })),
-  );
-  const outcomes = await Promise.all(
-    names(0, 100).map((name) => send([[name]], () => new AbortController().signal).catch(() => [])),
-  );
-  const succeeded = outcomes.flat().flatMap((outcome) => ("result" in outcome ? [outcome.result] : []));
-  expect(succeeded).toEqual([...names(0, 50), ...names(51, 49)]);
-});
+])(
+  "batchRequests fails only the command that caused its whole batch to be rejected with %s",
+  async (_, refuse) => {
+    const send = batchRequests(clock, async (commands) =>
+      commands.some(([name]) => name === "c50") ? refuse() : commands.map(([result = ""]) => ({ result })),
+    );
+    const outcomes = await Promise.all(
+      names(0, 100).map((name) => send([[name]], () => new AbortController().signal).catch(() => [])),
+    );
+    const succeeded = outcomes.flat().flatMap((outcome) => ("result" in outcome ? [outcome.result] : []));
+    expect(succeeded).toEqual([...names(0, 50), ...names(51, 49)]);
+  },
+);

@@ -42,10 +42,19 @@ it("fetchFailure suggests NODE_USE_ENV_PROXY=1 for ENOTFOUND if HTTPS_PROXY is s
 describe("fetchFailure with a non-network error", () => {
   it.each([
     ["dynamic server usage in Next.js", named("Error", "no-store fetch", { digest: "DYNAMIC_SERVER_USAGE" })],
-    ["a hanging promise rejection in Next.js", named("Error", "lost connection", { digest: "HANGING_PROMISE_REJECTION" })],
-    ["a static generation bailout in Next.js", named("StaticGenBailoutError", "Page", { code: "NEXT_STATIC_GEN_BAILOUT" })],
+    [
+      "a hanging promise rejection in Next.js",
+      named("Error", "lost connection", { digest: "HANGING_PROMISE_REJECTION" }),
+    ],
+    [
+      "a static generation bailout in Next.js",
+      named("StaticGenBailoutError", "Page", { code: "NEXT_STATIC_GEN_BAILOUT" }),
+    ],
     ["I/O outside a handler in workerd", new Error("Disallowed operation called within global scope.")],
-    ["I/O on behalf of another request in workerd", new Error("Cannot perform I/O on behalf of a different request.")],
+    [
+      "I/O on behalf of another request in workerd",
+      new Error("Cannot perform I/O on behalf of a different request."),
+    ],
     ["too many subrequests in workerd", new Error("Too many subrequests.")],
     ["a missing network permission in Deno", named("NotCapable", 'Requires net access to "db.example:443"')],
     ["an undefined fetch", new ReferenceError("fetch is not defined")],
@@ -66,7 +75,10 @@ describe("fetchFailure's protection of secrets", () => {
     ],
     ["contains the lease's owner token", new Error(`no network failure: ${OWNER}`)],
     ["has the request attached", named("AxiosError", "failed", { config: SENT })],
-    ["is too large to search for secrets", named("Error", "failed", { socket: { buffer: Array(1000).fill(0) } })],
+    [
+      "is too large to search for secrets",
+      named("Error", "failed", { socket: { buffer: Array(1000).fill(0) } }),
+    ],
     ["is the request object itself", SENT],
   ])("substitutes a generic network failure for an error that %s", (_, error) => {
     expect(fetchFailure(error, SENT)).toEqual({

@@ -87,19 +87,25 @@ describe("restStore", () => {
     });
   });
 
-  it.each([400, 401, 403, 413, 429])("includes the server's message from an HTTP %i response, with secrets redacted", async (status) => {
-    const line = "OOM ask support about Bearer secret-token and 'argument'";
-    const { run } = storeOver([() => Response.json({ error: line }, { status })]);
-    const { error } = (await run()) as { error: Error };
-    expect(error.message).toContain("OOM ask support about Bearer … and …");
-  });
+  it.each([400, 401, 403, 413, 429])(
+    "includes the server's message from an HTTP %i response, with secrets redacted",
+    async (status) => {
+      const line = "OOM ask support about Bearer secret-token and 'argument'";
+      const { run } = storeOver([() => Response.json({ error: line }, { status })]);
+      const { error } = (await run()) as { error: Error };
+      expect(error.message).toContain("OOM ask support about Bearer … and …");
+    },
+  );
 
   describe.each([200, 400, 401, 403, 413, 429, 502])("with an HTTP %i response from a proxy", (status) => {
-    it.each(["cannot connect to", "WRONGPASS for"])("omits the password of a Redis URL that follows '%s' in the error", async (words) => {
-      const error = `${words} redis://default:hunter2pw@db.internal:6379`;
-      const { run } = storeOver([() => Response.json({ error }, { status })]);
-      expect(await run()).toMatchObject({ error: { message: expect.not.stringContaining("hunter2pw") } });
-    });
+    it.each(["cannot connect to", "WRONGPASS for"])(
+      "omits the password of a Redis URL that follows '%s' in the error",
+      async (words) => {
+        const error = `${words} redis://default:hunter2pw@db.internal:6379`;
+        const { run } = storeOver([() => Response.json({ error }, { status })]);
+        expect(await run()).toMatchObject({ error: { message: expect.not.stringContaining("hunter2pw") } });
+      },
+    );
   });
 
   describe.each([400, 401, 403, 413, 429])("with a WRONGPASS error in an HTTP %i response", (status) => {
@@ -119,16 +125,19 @@ describe("restStore", () => {
     });
   });
 
-  it.each([200, 400, 403, 429])("retries a temporary rate limit error with HTTP %i after Retry-After, then rejects with unavailable", async (status) => {
-    const error = "Your database has been temporarily rate-limited";
-    const { run, retries } = storeOver([
-      () => Response.json({ error }, { status, headers: { "retry-after": "1" } }),
-    ]);
-    expect(await run()).toMatchObject({
-      error: { code: "unavailable", message: expect.stringContaining(error) },
-    });
-    expect(retries[0]).toMatchObject({ delayMs: 1000 });
-  });
+  it.each([200, 400, 403, 429])(
+    "retries a temporary rate limit error with HTTP %i after Retry-After, then rejects with unavailable",
+    async (status) => {
+      const error = "Your database has been temporarily rate-limited";
+      const { run, retries } = storeOver([
+        () => Response.json({ error }, { status, headers: { "retry-after": "1" } }),
+      ]);
+      expect(await run()).toMatchObject({
+        error: { code: "unavailable", message: expect.stringContaining(error) },
+      });
+      expect(retries[0]).toMatchObject({ delayMs: 1000 });
+    },
+  );
 
   it("respects Retry-After in seconds and as a date", async () => {
     const later = new Date(Date.now() + 3000).toUTCString();

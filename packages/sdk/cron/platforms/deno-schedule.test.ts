@@ -22,6 +22,9 @@ it.each<[string, DenoSchedule]>([
   expect(() => parseSchedule(expression, { dialect: "deno" })).not.toThrow();
 });
 
-it.each([{}, { end: 5 }, { end: 5, every: 2 }, "5", null])("fromDeno throws an error that names schedule.hour if hour is %j", (hour) => {
-  expect(() => fromDeno("report", { hour } as DenoSchedule)).toThrow("schedule.hour");
-});
+it.each([{}, { end: 5 }, { end: 5, every: 2 }, "5", null])(
+  "fromDeno throws an error that names schedule.hour if hour is %j",
+  (hour) => {
+    expect(() => fromDeno("report", { hour } as DenoSchedule)).toThrow("schedule.hour");
+  },
+);

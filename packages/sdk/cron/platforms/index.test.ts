@@ -89,11 +89,14 @@ describe("fromVercel", () => {
     ["* * * * *", "12:30:58", "12:30"],
     ["0,1 * * * *", "12:00:58", "12:00"],
     ["*/59 * * * *", "12:59:58", "12:59"],
-  ])("assigns a legacy cron job with schedule %s that starts at %s to the %s occurrence", (expression, startsAt, time) => {
-    const options = { ...fromVercel(request({ "x-vercel-cron-schedule": expression })), job: "report" };
-    const { occurrence } = identify(options, Date.parse(`2026-11-16T${startsAt}Z`));
-    expect(occurrence.id).toBe(`2026-11-16T${time}:00.000Z`);
-  });
+  ])(
+    "assigns a legacy cron job with schedule %s that starts at %s to the %s occurrence",
+    (expression, startsAt, time) => {
+      const options = { ...fromVercel(request({ "x-vercel-cron-schedule": expression })), job: "report" };
+      const { occurrence } = identify(options, Date.parse(`2026-11-16T${startsAt}Z`));
+      expect(occurrence.id).toBe(`2026-11-16T${time}:00.000Z`);
+    },
+  );
 });
 
 describe("fromEventBridge", () => {

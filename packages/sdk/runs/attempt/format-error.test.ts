@@ -22,8 +22,16 @@ describe("errorText", () => {
     ["a thrown string", "no rows", "no rows"],
     ['an empty string as "Error"', "", "Error"],
     ["a thrown undefined", undefined, "undefined"],
-    ["a plain object using only its message", { message: "no such table", request: "s3cret" }, "Error: no such table"],
-    ['an object with no prototype as "an error with no message"', Object.create(null), "an error with no message"],
+    [
+      "a plain object using only its message",
+      { message: "no such table", request: "s3cret" },
+      "Error: no such table",
+    ],
+    [
+      'an object with no prototype as "an error with no message"',
+      Object.create(null),
+      "an error with no message",
+    ],
     [
       "an error with its chain of causes",
       because(
@@ -43,8 +51,16 @@ describe("errorText", () => {
       new AggregateError(["a", "b", "c", "d", "e"], "all failed"),
       "AggregateError: all failed; caused by a; and by b; and by c; and by 2 more",
     ],
-    ["an error without its cause if the cause is plain data", because("refused", { headers: "s3cret" }), "Error: refused"],
-    ["a cause that has only an error code", because("refused", { code: 42 }), "Error: refused; caused by (42)"],
+    [
+      "an error without its cause if the cause is plain data",
+      because("refused", { headers: "s3cret" }),
+      "Error: refused",
+    ],
+    [
+      "a cause that has only an error code",
+      because("refused", { code: 42 }),
+      "Error: refused; caused by (42)",
+    ],
   ])("formats %s", (_, error, text) => {
     expect(errorText(error)).toBe(text);
   });

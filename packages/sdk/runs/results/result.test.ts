@@ -19,10 +19,7 @@ it.each<[string, (read: () => void) => unknown]>([
   ["long strings", (read) => ({ toJSON: () => read() ?? "x".repeat(1000) })],
   ["long property names", (read) => ({ toJSON: () => read() ?? { ["x".repeat(1000)]: 1 } })],
   ["empty objects", (read) => ({ toJSON: () => read() ?? Array(500).fill({}) })],
-  [
-    "undefined values",
-    (read) => ({ toJSON: () => read() ?? Array(1000).fill(undefined) }),
-  ],
+  ["undefined values", (read) => ({ toJSON: () => read() ?? Array(1000).fill(undefined) })],
 ])("encodeResult stops early at the size limit if the result consists of %s", (_, createRow) => {
   let reads = 0;
   const rows = Array(10_000).fill(createRow(() => void reads++));

@@ -30,7 +30,10 @@ test.each<[string, Partial<JwtIssuer>]>([
   ["both a secret and a jwksUrl", { secret: SECRET, jwksUrl: "https://login.example/keys" }],
   ["a short secret", { secret: "short" }],
   ["a secret for an asymmetric algorithm", { secret: SECRET, algorithms: ["RS256"] }],
-  ["a secret for a mix of symmetric and asymmetric algorithms", { secret: SECRET, algorithms: ["HS256", "ES256"] }],
+  [
+    "a secret for a mix of symmetric and asymmetric algorithms",
+    { secret: SECRET, algorithms: ["HS256", "ES256"] },
+  ],
   ["a jwksUrl for a symmetric algorithm", { jwksUrl: "https://login.example/keys", algorithms: ["HS256"] }],
   ["a jwksUrl that uses plain HTTP", { jwksUrl: "http://login.example/keys", algorithms: ["ES256"] }],
   ["a private key in jwks", { jwks: { keys: [{ kty: "EC", d: "x" }] }, algorithms: ["ES256"] }],

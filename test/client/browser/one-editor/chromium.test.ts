@@ -18,7 +18,8 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
     });
     afterAll(() => Promise.all([browser?.close(), app?.stop()]));
 
-    it("lets two users queue for a document, hand over the lock, and take it over", () => walkMainPath(browser, app));
+    it("lets two users queue for a document, hand over the lock, and take it over", () =>
+      walkMainPath(browser, app));
 
     it("tells a user that their other tab is editing, and lets them take over in the new tab", async () => {
       await using ann = await userOf(browser, app, "Ann");

@@ -193,7 +193,11 @@ onEveryEngine("transaction", (fixture) => {
       ["a TTL of 0", [["SET", "a", "b", "EX", 0]], "must be an integer, 1 or greater"],
       ["mutually exclusive options", [["SET", "a", "b", "nx", "XX"]], "cannot have both NX and XX"],
       ["a TTL without EX or PX", [["SET", "a", "b", 60]], "is not a valid option"],
-      ["a fractional TTL in a SET whose key and value look like options", [["SET", "ex", "px", "NX", "ex", 1.5]], "argument 5 of write 2"],
+      [
+        "a fractional TTL in a SET whose key and value look like options",
+        [["SET", "ex", "px", "NX", "ex", 1.5]],
+        "argument 5 of write 2",
+      ],
     ])("rejects invalid writes before running any of them: %s", async (_, writes, text) => {
       const key = fixture.name();
       const fn = () => [["SET", key, 1], ...(writes as never[])];

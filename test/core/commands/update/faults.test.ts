@@ -127,14 +127,17 @@ onEveryEngine("update under faults", (fixture) => {
     it.each([
       ["drop-reply", "mine"],
       ["drop-request", null],
-    ] as const)("rejects with unknown-outcome and releases the lock if no reply arrives (%s)", async (action, value) => {
-      const key = fixture.name();
-      const { locks, network } = await client();
-      network.fail({ action, times: ALWAYS, when: isWrite });
-      await expect(locks.update(key, () => "mine")).rejects.toMatchObject({ ...UNKNOWN, lock: key });
-      expect(await read(key)).toBe(value);
-      await vi.waitFor(async () => expect((await locks.inspect(key)).holders).toEqual([]));
-    });
+    ] as const)(
+      "rejects with unknown-outcome and releases the lock if no reply arrives (%s)",
+      async (action, value) => {
+        const key = fixture.name();
+        const { locks, network } = await client();
+        network.fail({ action, times: ALWAYS, when: isWrite });
+        await expect(locks.update(key, () => "mine")).rejects.toMatchObject({ ...UNKNOWN, lock: key });
+        expect(await read(key)).toBe(value);
+        await vi.waitFor(async () => expect((await locks.inspect(key)).holders).toEqual([]));
+      },
+    );
 
     it("rejects with unknown-outcome if the Redis client retries on its own and only the retry is refused", async () => {
       const key = fixture.name();

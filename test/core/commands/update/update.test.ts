@@ -121,23 +121,26 @@ onEveryEngine("update", (fixture) => {
       ["was changed to the same new value", "1", ["SET", "2"], "2"],
       ["was created", null, ["SET", ""], ""],
       ["has become a list", null, ["RPUSH", "a"], "list"],
-    ] as const)("rejects with conflict and writes nothing if, after the read, the key %s", async (_, before, [command, ...args], after) => {
-      for (const [result, options] of [["2"], ["2", { valueTtlMs: 60_000 }], [null]] as const) {
-        const key = fixture.name();
-        if (before !== null) await redis("SET", key, before, "PX", 60_000);
-        const change = () => redis(command, key, ...args).then(() => result);
-        await expect(fixture.client().locks.update(key, change, options)).rejects.toMatchObject({
-          code: "conflict",
-          lock: key,
-          message: expect.stringContaining("nothing was written"),
-        });
-        const type = String(await redis("TYPE", key));
-        expect([type === "string" ? await redis("GET", key) : type, await isFree(key)]).toEqual([
-          after,
-          true,
-        ]);
-      }
-    });
+    ] as const)(
+      "rejects with conflict and writes nothing if, after the read, the key %s",
+      async (_, before, [command, ...args], after) => {
+        for (const [result, options] of [["2"], ["2", { valueTtlMs: 60_000 }], [null]] as const) {
+          const key = fixture.name();
+          if (before !== null) await redis("SET", key, before, "PX", 60_000);
+          const change = () => redis(command, key, ...args).then(() => result);
+          await expect(fixture.client().locks.update(key, change, options)).rejects.toMatchObject({
+            code: "conflict",
+            lock: key,
+            message: expect.stringContaining("nothing was written"),
+          });
+          const type = String(await redis("TYPE", key));
+          expect([type === "string" ? await redis("GET", key) : type, await isFree(key)]).toEqual([
+            after,
+            true,
+          ]);
+        }
+      },
+    );
 
     it("loses no successful update when clients in two namespaces update the same key", async () => {
       const key = fixture.name();
@@ -171,14 +174,17 @@ onEveryEngine("update", (fixture) => {
       expect(await isFree(key)).toBe(true);
     });
 
-    it.each([42, { total: 1 }, "\ud83d"])("rejects with invalid-argument and releases the lock if the callback returns %j", async (result) => {
-      const key = fixture.name();
-      await expect(fixture.client().locks.update(key, () => result as string)).rejects.toMatchObject({
-        code: "invalid-argument",
-        message: expect.stringContaining("nothing was written"),
-      });
-      expect([await redis("GET", key), await isFree(key)]).toEqual([null, true]);
-    });
+    it.each([42, { total: 1 }, "\ud83d"])(
+      "rejects with invalid-argument and releases the lock if the callback returns %j",
+      async (result) => {
+        const key = fixture.name();
+        await expect(fixture.client().locks.update(key, () => result as string)).rejects.toMatchObject({
+          code: "invalid-argument",
+          message: expect.stringContaining("nothing was written"),
+        });
+        expect([await redis("GET", key), await isFree(key)]).toEqual([null, true]);
+      },
+    );
 
     it.each([
       ["an empty key", ["", increment], "needs a key"],
@@ -188,7 +194,11 @@ onEveryEngine("update", (fixture) => {
       ["a misspelled option", ["key", increment, { valueTtl: 1 }], "valueTtlMs"],
       ["a TTL of 0", ["key", increment, { valueTtlMs: 0 }], "valueTtlMs"],
       ["an initial TTL of 0", ["key", increment, { initialValueTtlMs: 0 }], "initialValueTtlMs"],
-      ["valueTtlMs combined with initialValueTtlMs", ["key", increment, { valueTtlMs: 1, initialValueTtlMs: 1 }], "either"],
+      [
+        "valueTtlMs combined with initialValueTtlMs",
+        ["key", increment, { valueTtlMs: 1, initialValueTtlMs: 1 }],
+        "either",
+      ],
       ["an attemptId", ["key", increment, { attemptId: "shared-attempt" }], "attemptId"],
     ])("P12 rejects %s before sending a request", async (_, args, text) => {
       const { locks, network } = fixture.client();

@@ -31,11 +31,14 @@ it.each([
     ...["rate(5 minutes)", "0 2 * * *", "cron(0 2 1 JAN ? 2026-2030)", "daily-9am", "0900", "09:00+09:00"],
     ...["0900-1700", "T02:00:00Z", "v1", "nightlyReport0900", "arn:aws:iam::123456789012:root"],
   ].map((time) => [time, ARN, `"${time}", isn't a timestamp`]),
-])("withEventBridge warns and deduplicates only by request ID if the event time is %j and the ARN is %s", async (time, arn, advice) => {
-  expect(await deliver(time, arn, ["a", "b", "c", "a"])).toEqual(["by hand a", "by hand b", "by hand c"]);
-  expect(console.warn).toHaveBeenCalledWith(expect.stringContaining(advice));
-  expect(() => fromEventBridge({ time, resources: [arn] })).toThrow(advice);
-});
+])(
+  "withEventBridge warns and deduplicates only by request ID if the event time is %j and the ARN is %s",
+  async (time, arn, advice) => {
+    expect(await deliver(time, arn, ["a", "b", "c", "a"])).toEqual(["by hand a", "by hand b", "by hand c"]);
+    expect(console.warn).toHaveBeenCalledWith(expect.stringContaining(advice));
+    expect(() => fromEventBridge({ time, resources: [arn] })).toThrow(advice);
+  },
+);
 
 it.each([
   "2026-01-01T02:00:00Z/eu",

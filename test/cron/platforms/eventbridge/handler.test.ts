@@ -116,19 +116,22 @@ onEveryEngine("withEventBridge", (f) => {
     [{ waitMs: MINUTE_MS }, 0, "Lower waitMs"],
     [{ waitMs: MINUTE_MS }, 1, "Lower waitMs"],
     [{ whenRunning: "skip" }, 0, "set whenRunning to 'wait'"],
-  ])("with %j, says which option to change if a run from %i minutes ago holds the lock", async (options, minutesAgo, advice) => {
-    const [started, finish] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
-    const work = () => Promise.all([started.resolve(), finish.promise]);
-    const handler = withEventBridge("report", work, options);
-    const first = invoke(handler, event(undefined, minutesAgo));
-    await started.promise;
-    await expect(handler(event(), contextFor(6000))).rejects.toMatchObject({
-      code: "timeout",
-      message: expect.stringContaining(advice),
-    });
-    finish.resolve();
-    expect(await first).toBe("ok");
-  });
+  ])(
+    "with %j, says which option to change if a run from %i minutes ago holds the lock",
+    async (options, minutesAgo, advice) => {
+      const [started, finish] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+      const work = () => Promise.all([started.resolve(), finish.promise]);
+      const handler = withEventBridge("report", work, options);
+      const first = invoke(handler, event(undefined, minutesAgo));
+      await started.promise;
+      await expect(handler(event(), contextFor(6000))).rejects.toMatchObject({
+        code: "timeout",
+        message: expect.stringContaining(advice),
+      });
+      finish.resolve();
+      expect(await first).toBe("ok");
+    },
+  );
 
   it("suggests an async function if the handler neither returns a promise nor calls its callback", async () => {
     const context = contextFor(6000);
@@ -203,10 +206,13 @@ onEveryEngine("withEventBridge", (f) => {
     expect(await createCron().look("report", event().time)).toMatchObject({ state: "succeeded" });
   });
 
-  it.each([1000, 3900])("returns before a 4,000 ms Lambda timeout if the database goes down after %i ms", async (workMs) => {
-    const handler = withEventBridge("report", () => sleep(workMs).then(dropRequests));
-    expect(await invoke(handler, event(), contextFor(4000))).toBe("ok");
-  });
+  it.each([1000, 3900])(
+    "returns before a 4,000 ms Lambda timeout if the database goes down after %i ms",
+    async (workMs) => {
+      const handler = withEventBridge("report", () => sleep(workMs).then(dropRequests));
+      expect(await invoke(handler, event(), contextFor(4000))).toBe("ok");
+    },
+  );
 
   it("waits for onMissed before it returns", async () => {
     const { work, counts } = timedWork(0);

@@ -53,11 +53,14 @@ it.each<[number, CronHandlerOptions]>([
   // The renewals that these options allow can't cover 30 minutes.
   [20, { ttlMs: 120_001, maxRequests: 100 }],
   [15, { ttlMs: 90_000, maxRequests: 100 }],
-])("withEventBridge aborts the run after %i minutes of a 30-minute timeout with %j", async (minutes, options) => {
-  const handler = wrap((_, { run }) => once(run.signal, "abort"), options);
-  const ended = invoke(handler, eventAt(0), contextFor(30 * MINUTE_MS)).then(() => Date.now());
-  expect(((await finish(ended)) - START) / MINUTE_MS).toBeCloseTo(minutes, 0);
-});
+])(
+  "withEventBridge aborts the run after %i minutes of a 30-minute timeout with %j",
+  async (minutes, options) => {
+    const handler = wrap((_, { run }) => once(run.signal, "abort"), options);
+    const ended = invoke(handler, eventAt(0), contextFor(30 * MINUTE_MS)).then(() => Date.now());
+    expect(((await finish(ended)) - START) / MINUTE_MS).toBeCloseTo(minutes, 0);
+  },
+);
 
 it.each<[number, CronHandlerOptions]>([
   [3000, { lockAtLeastForMs: 10 * MINUTE_MS, ttlMs: MINUTE_MS }],
@@ -116,12 +119,15 @@ it.each<[number, string, CronHandlerOptions, object]>([
   // The run that holds the lock may still fail, so a duplicate of it must be retried.
   [10, "a duplicate", { overlap: "skip" }, eventAt(-HOUR_MS)],
   [0, "a duplicate", { overlap: "skip", whenRunning: "skip" }, eventAt(-HOUR_MS)],
-])("withEventBridge waits %i minutes for a held lock and then fails, for %s with %j", async (minutes, _, options, event) => {
-  const handler = wrap(timedWork(12 * MINUTE_MS).work, options);
-  const deliver = (given: object) => invoke(handler, given, contextFor(20 * MINUTE_MS));
-  const first = deliver(eventAt(-HOUR_MS));
-  const second = sleep(1000)
-    .then(() => deliver(event))
-    .then((end) => [end, Math.round((Date.now() - START) / MINUTE_MS)]);
-  expect(await finish(Promise.all([first, second]))).toEqual(["ok", ["error", minutes]]);
-});
+])(
+  "withEventBridge waits %i minutes for a held lock and then fails, for %s with %j",
+  async (minutes, _, options, event) => {
+    const handler = wrap(timedWork(12 * MINUTE_MS).work, options);
+    const deliver = (given: object) => invoke(handler, given, contextFor(20 * MINUTE_MS));
+    const first = deliver(eventAt(-HOUR_MS));
+    const second = sleep(1000)
+      .then(() => deliver(event))
+      .then((end) => [end, Math.round((Date.now() - START) / MINUTE_MS)]);
+    expect(await finish(Promise.all([first, second]))).toEqual(["ok", ["error", minutes]]);
+  },
+);

@@ -74,16 +74,19 @@ onEveryEngine("withQStash", (f) => {
     expect(counts).toEqual({ runs: 4, mostAtOnce: 1 });
   });
 
-  it.each([302, 400, 404, 429, 500])("runs the handler again on redelivery if it returned status %i", async (status) => {
-    const handler = vi.fn().mockReturnValueOnce(new Response(null, { status }));
-    const route = withQStash("report", handler);
-    expect([await send(route, "a"), await send(route, "a"), await send(route, "a")]).toEqual([
-      status,
-      200,
-      200,
-    ]);
-    expect(handler).toHaveBeenCalledTimes(2);
-  });
+  it.each([302, 400, 404, 429, 500])(
+    "runs the handler again on redelivery if it returned status %i",
+    async (status) => {
+      const handler = vi.fn().mockReturnValueOnce(new Response(null, { status }));
+      const route = withQStash("report", handler);
+      expect([await send(route, "a"), await send(route, "a"), await send(route, "a")]).toEqual([
+        status,
+        200,
+        200,
+      ]);
+      expect(handler).toHaveBeenCalledTimes(2);
+    },
+  );
 
   it.each([
     ["an error", new Error("no email")],
@@ -150,13 +153,16 @@ onEveryEngine("withQStash", (f) => {
     expect([await send(route, "a"), handler.mock.calls.length]).toEqual([500, 0]);
   });
 
-  it.each(["a store", "a store function"])("reads the signing keys from the env option if the store option is %s", async (kind) => {
-    vi.unstubAllEnvs();
-    const store = memoryStore();
-    const route = withQStash("report", vi.fn(), { env, store: kind === "a store" ? store : () => store });
-    expect(await send(route, "a")).toBe(200);
-    expect((await createCron({ store }).status()).jobs).toMatchObject([{ job: "report" }]);
-  });
+  it.each(["a store", "a store function"])(
+    "reads the signing keys from the env option if the store option is %s",
+    async (kind) => {
+      vi.unstubAllEnvs();
+      const store = memoryStore();
+      const route = withQStash("report", vi.fn(), { env, store: kind === "a store" ? store : () => store });
+      expect(await send(route, "a")).toBe(200);
+      expect((await createCron({ store }).status()).jobs).toMatchObject([{ job: "report" }]);
+    },
+  );
 
   it("passes a store function's error to the framework without calling the handler", async () => {
     const [handler, error] = [vi.fn(), new Error("no binding")];
@@ -203,15 +209,17 @@ onEveryEngine("withQStash", (f) => {
       return response.status === 503 ? Number(response.headers.get("retry-after")) : 0;
     }
 
-    it.each(["first", "second"])("sets Retry-After so that three retries of the %s message outlast a 29-minute run", (id) =>
-      whileRunning(29 * MINUTE_MS, { ttlMs: 10 * MINUTE_MS }, async (route) => {
-        const delays: number[] = [];
-        for (const retried of [0, 1, 2, 3]) {
-          delays.push(await retryAfter(route, id, retried));
-          await sleep((delays.at(-1) ?? 0) * 1000);
-        }
-        expect(delays).toEqual([61, 301, expect.toSatisfy((s) => s > 1000 && s <= 1501), 0]);
-      }),
+    it.each(["first", "second"])(
+      "sets Retry-After so that three retries of the %s message outlast a 29-minute run",
+      (id) =>
+        whileRunning(29 * MINUTE_MS, { ttlMs: 10 * MINUTE_MS }, async (route) => {
+          const delays: number[] = [];
+          for (const retried of [0, 1, 2, 3]) {
+            delays.push(await retryAfter(route, id, retried));
+            await sleep((delays.at(-1) ?? 0) * 1000);
+          }
+          expect(delays).toEqual([61, 301, expect.toSatisfy((s) => s > 1000 && s <= 1501), 0]);
+        }),
     );
 
     it("gives each rejected message a different Retry-After delay", () =>
@@ -248,18 +256,21 @@ onEveryEngine("withQStash", (f) => {
     const route = withQStash<Context>("report", handler);
     beforeEach(() => void handler.mockClear());
 
-    it.each([false, true])("verifies the body and runs the handler once (body already read by middleware: %s)", async (readsBody) => {
-      const app = new Hono()
-        .use(async (c, next) => {
-          if (readsBody) await c.req.json();
-          await next();
-        })
-        .post("/api/report", route);
-      expect((await app.fetch(await message("a", { claims: { body: "" } }))).status).toBe(401);
-      expect(await (await app.fetch(await message("a", { body: '{ "to": "Zoë" }' }))).text()).toBe("a Zoë");
-      expect(await (await app.fetch(await message("a"))).json()).toMatchObject({ outcome: "skipped" });
-      expect(handler).toHaveBeenCalledOnce();
-    });
+    it.each([false, true])(
+      "verifies the body and runs the handler once (body already read by middleware: %s)",
+      async (readsBody) => {
+        const app = new Hono()
+          .use(async (c, next) => {
+            if (readsBody) await c.req.json();
+            await next();
+          })
+          .post("/api/report", route);
+        expect((await app.fetch(await message("a", { claims: { body: "" } }))).status).toBe(401);
+        expect(await (await app.fetch(await message("a", { body: '{ "to": "Zoë" }' }))).text()).toBe("a Zoë");
+        expect(await (await app.fetch(await message("a"))).json()).toMatchObject({ outcome: "skipped" });
+        expect(handler).toHaveBeenCalledOnce();
+      },
+    );
 
     it.each(["handler", "middleware"])(
       "runs again on redelivery if the wrapped %s leaves an error response in c.res",

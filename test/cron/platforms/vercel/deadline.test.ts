@@ -22,37 +22,45 @@ it.each<[string | undefined, CronHandlerOptions, number, string]>([
   ["2027-01-01T02:00:00Z", {}, 295, "lockAtMostForMs"],
   ["soon", {}, 295, "lockAtMostForMs"],
   [undefined, {}, 295, "lockAtMostForMs"],
-])("vercelCron with Vercel deadline %s and options %j aborts the signal after %d s", async (deadline, options, seconds, text) => {
-  const began = Date.now();
-  const started = Promise.withResolvers<AbortSignal>();
-  const work = ({ signal }: { signal: AbortSignal }) => {
-    started.resolve(signal);
-    return once(signal, "abort");
-  };
-  const route = vercelCron("report", work, { ...options, env, store: memoryStore() });
-  vi.stubGlobal(Symbol.for("@vercel/request-context"), { get: () => ({ deadline }) });
-  const answer = route(new Request("https://app.example/cron", { headers }));
-  const signal = await started.promise;
-  const abortedAt = once(signal, "abort").then(() => Date.now());
-  await vi.advanceTimersByTimeAsync(3_600_000);
-  await answer;
-  expect(((await abortedAt) - began) / 1000).toBeCloseTo(seconds, 0);
-  expect(String(signal.reason)).toContain(text);
-});
+])(
+  "vercelCron with Vercel deadline %s and options %j aborts the signal after %d s",
+  async (deadline, options, seconds, text) => {
+    const began = Date.now();
+    const started = Promise.withResolvers<AbortSignal>();
+    const work = ({ signal }: { signal: AbortSignal }) => {
+      started.resolve(signal);
+      return once(signal, "abort");
+    };
+    const route = vercelCron("report", work, { ...options, env, store: memoryStore() });
+    vi.stubGlobal(Symbol.for("@vercel/request-context"), { get: () => ({ deadline }) });
+    const answer = route(new Request("https://app.example/cron", { headers }));
+    const signal = await started.promise;
+    const abortedAt = once(signal, "abort").then(() => Date.now());
+    await vi.advanceTimersByTimeAsync(3_600_000);
+    await answer;
+    expect(((await abortedAt) - began) / 1000).toBeCloseTo(seconds, 0);
+    expect(String(signal.reason)).toContain(text);
+  },
+);
 
 it.each<[CronHandlerOptions, number]>([
   [{}, 9300],
   [{ waitMs: 9990 }, 9900],
-])("vercelCron with a 10 s deadline and options %j runs a %i ms job once and returns 200 to a duplicate", async (options, workMs) => {
-  const work = vi.fn(async ({ signal }: { signal: AbortSignal }) => {
-    await new Promise((resolve) => setTimeout(resolve, workMs));
-    signal.throwIfAborted();
-  });
-  const route = vercelCron("report", work, { ...options, env, store: memoryStore() });
-  vi.stubGlobal(Symbol.for("@vercel/request-context"), { get: () => ({ deadline: "2027-01-01T03:00:10Z" }) });
-  const answers = [1, 2].map(() => route(new Request("https://app.example/cron", { headers })));
-  await vi.waitFor(() => expect(work).toHaveBeenCalled(), { interval: 1, timeout: 30_000 });
-  await vi.advanceTimersByTimeAsync(10_000);
-  expect(await Promise.all(answers)).toMatchObject([{ status: 200 }, { status: 200 }]);
-  expect(work).toHaveBeenCalledOnce();
-});
+])(
+  "vercelCron with a 10 s deadline and options %j runs a %i ms job once and returns 200 to a duplicate",
+  async (options, workMs) => {
+    const work = vi.fn(async ({ signal }: { signal: AbortSignal }) => {
+      await new Promise((resolve) => setTimeout(resolve, workMs));
+      signal.throwIfAborted();
+    });
+    const route = vercelCron("report", work, { ...options, env, store: memoryStore() });
+    vi.stubGlobal(Symbol.for("@vercel/request-context"), {
+      get: () => ({ deadline: "2027-01-01T03:00:10Z" }),
+    });
+    const answers = [1, 2].map(() => route(new Request("https://app.example/cron", { headers })));
+    await vi.waitFor(() => expect(work).toHaveBeenCalled(), { interval: 1, timeout: 30_000 });
+    await vi.advanceTimersByTimeAsync(10_000);
+    expect(await Promise.all(answers)).toMatchObject([{ status: 200 }, { status: 200 }]);
+    expect(work).toHaveBeenCalledOnce();
+  },
+);

@@ -107,15 +107,18 @@ onEveryEngine("wrapping an existing cron route", (f) => {
       "h3 2",
       () => [{ req: delivery(), headers: delivery().headers, url: new URL("https://app.example/cron") }],
     ],
-  ])("passes %s arguments to the handler unchanged and skips a duplicate delivery", async (_, createArguments) => {
-    const handler = vi.fn((..._args: unknown[]) => "mine");
-    const route: (...args: never[]) => Promise<unknown> = withVercelCron(f.name(), handler, options());
-    const args = createArguments() as never[];
-    expect(await route(...args)).toBe("mine");
-    expect(await route(...args)).toBeInstanceOf(Response);
-    expect(handler).toHaveBeenCalledOnce();
-    expect(handler.mock.calls[0]?.every((arg, i) => arg === args[i])).toBe(true);
-  });
+  ])(
+    "passes %s arguments to the handler unchanged and skips a duplicate delivery",
+    async (_, createArguments) => {
+      const handler = vi.fn((..._args: unknown[]) => "mine");
+      const route: (...args: never[]) => Promise<unknown> = withVercelCron(f.name(), handler, options());
+      const args = createArguments() as never[];
+      expect(await route(...args)).toBe("mine");
+      expect(await route(...args)).toBeInstanceOf(Response);
+      expect(handler).toHaveBeenCalledOnce();
+      expect(handler.mock.calls[0]?.every((arg, i) => arg === args[i])).toBe(true);
+    },
+  );
 
   it("passes Hono's context to the handler, skips a duplicate, and returns 401 without the secret", async () => {
     const app = new Hono().get(

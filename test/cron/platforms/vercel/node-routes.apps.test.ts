@@ -93,41 +93,47 @@ it("withVercelCron waits for a response sent after the handler returns, and reco
 it.each([
   ["succeeded", (res: ServerResponse) => res.end()],
   ["failed", (res: ServerResponse) => res.destroy()],
-])("withVercelCron holds the lock after the client disconnects, until the handler has %s", async (state, finish) => {
-  const closed = Promise.withResolvers<ServerResponse>();
-  const leaving = new AbortController();
-  const handler = vi.fn((_req: IncomingMessage, res: ServerResponse) => {
-    res.once("close", () => closed.resolve(res));
-    leaving.abort();
-  });
-  const { call, states } = await start(withVercelCron("job", handler, { ...options, waitMs: 0 }));
-  await call({ signal: leaving.signal }).catch(() => {});
-  const res = await closed.promise;
-  await call();
-  expect(handler).toHaveBeenCalledTimes(1);
-  finish(res);
-  expect(await states()).toContain(state);
-});
+])(
+  "withVercelCron holds the lock after the client disconnects, until the handler has %s",
+  async (state, finish) => {
+    const closed = Promise.withResolvers<ServerResponse>();
+    const leaving = new AbortController();
+    const handler = vi.fn((_req: IncomingMessage, res: ServerResponse) => {
+      res.once("close", () => closed.resolve(res));
+      leaving.abort();
+    });
+    const { call, states } = await start(withVercelCron("job", handler, { ...options, waitMs: 0 }));
+    await call({ signal: leaving.signal }).catch(() => {});
+    const res = await closed.promise;
+    await call();
+    expect(handler).toHaveBeenCalledTimes(1);
+    finish(res);
+    expect(await states()).toContain(state);
+  },
+);
 
-it.each([408, 503])("withVercelCron counts an attempt if a timeout sends %i while the handler is still running", async (status) => {
-  const working = gate();
-  const rest = gate();
-  const handler = vi.fn((_req: IncomingMessage, _res: ServerResponse) => {
-    working.open();
-    return rest.opened;
-  });
-  const route = withVercelCron("job", handler, { ...options, attempts: 1 });
-  const { call, states } = await start((req, res) => {
-    void working.opened.then(() => res.headersSent || res.writeHead(status).end());
-    return route(req, res).catch(() => {});
-  });
-  expect((await call()).status).toBe(status);
-  rest.open();
-  await states();
-  await call();
-  await states();
-  expect(handler).toHaveBeenCalledTimes(1);
-});
+it.each([408, 503])(
+  "withVercelCron counts an attempt if a timeout sends %i while the handler is still running",
+  async (status) => {
+    const working = gate();
+    const rest = gate();
+    const handler = vi.fn((_req: IncomingMessage, _res: ServerResponse) => {
+      working.open();
+      return rest.opened;
+    });
+    const route = withVercelCron("job", handler, { ...options, attempts: 1 });
+    const { call, states } = await start((req, res) => {
+      void working.opened.then(() => res.headersSent || res.writeHead(status).end());
+      return route(req, res).catch(() => {});
+    });
+    expect((await call()).status).toBe(status);
+    rest.open();
+    await states();
+    await call();
+    await states();
+    expect(handler).toHaveBeenCalledTimes(1);
+  },
+);
 
 it("withVercelCron records a failure if the handler starts a response and then calls next(error)", async () => {
   const error = new Error("no");
@@ -200,12 +206,15 @@ it("vercelCron returns 500 and records a failure if the job returns an Error", a
   expect(await states()).toEqual(["failed"]);
 });
 
-it.each([undefined, null, "route"])("withVercelCron records a success and continues to the next route if the handler calls next(%s)", async (value) => {
-  const handler: RequestHandler = (_req, _res, next) => next(value);
-  const { call, states } = await startInExpress(withVercelCron("job", handler, options));
-  expect(await (await call()).text()).toBe("the next route");
-  expect(await states()).toEqual(["succeeded"]);
-});
+it.each([undefined, null, "route"])(
+  "withVercelCron records a success and continues to the next route if the handler calls next(%s)",
+  async (value) => {
+    const handler: RequestHandler = (_req, _res, next) => next(value);
+    const { call, states } = await startInExpress(withVercelCron("job", handler, options));
+    expect(await (await call()).text()).toBe("the next route");
+    expect(await states()).toEqual(["succeeded"]);
+  },
+);
 
 it("withVercelCron records a failure if a Nuxt-style handler returns an Error", async () => {
   const error = new Error("no");

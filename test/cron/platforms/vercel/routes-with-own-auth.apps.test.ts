@@ -32,18 +32,21 @@ describe("a cron handler whose own authentication rejects a request", () => {
   const fromVercel = { "user-agent": "vercel-cron/1.0" };
   const isFromVercel = (request: Request) => request.headers.get("user-agent") === "vercel-cron/1.0";
 
-  it.each([401, 403])("runs again for Vercel's delivery after returning %i to a backup scheduler", async (status) => {
-    const handler = vi.fn((request: Request) =>
-      isFromVercel(request) ? new Response("sent") : new Response("who are you?", { status }),
-    );
-    const route = withVercelCron("job", handler, { ...options, backoff: { firstMs: 1 } });
-    const refused = await route(delivery());
-    expect([refused.status, await refused.text()]).toEqual([status, "who are you?"]);
-    // A retry would be rejected too.
-    expect(handler).toHaveBeenCalledOnce();
-    expect(await (await route(delivery("", fromVercel))).text()).toBe("sent");
-    expect(await states()).toEqual(["failed", "succeeded"]);
-  });
+  it.each([401, 403])(
+    "runs again for Vercel's delivery after returning %i to a backup scheduler",
+    async (status) => {
+      const handler = vi.fn((request: Request) =>
+        isFromVercel(request) ? new Response("sent") : new Response("who are you?", { status }),
+      );
+      const route = withVercelCron("job", handler, { ...options, backoff: { firstMs: 1 } });
+      const refused = await route(delivery());
+      expect([refused.status, await refused.text()]).toEqual([status, "who are you?"]);
+      // A retry would be rejected too.
+      expect(handler).toHaveBeenCalledOnce();
+      expect(await (await route(delivery("", fromVercel))).text()).toBe("sent");
+      expect(await states()).toEqual(["failed", "succeeded"]);
+    },
+  );
 
   it("has its 401 response returned by vercelCron, and the run is recorded as failed", async () => {
     const refusal = new Response(null, { status: 401 });

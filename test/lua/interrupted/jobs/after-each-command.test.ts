@@ -14,17 +14,21 @@ onRealEngine("a cron or once script interrupted at any command", (f) => {
   const callers = () => ({ stopped: client(), later: client(), current: true });
   const { newJob, newKey } = newTasks(f);
 
-  it.each(JOB_COMMANDS)("$what: a retry gives the same reply and stored state as an uninterrupted script (job)", (given) =>
-    completes(f, client(), given, newJob),
+  it.each(JOB_COMMANDS)(
+    "$what: a retry gives the same reply and stored state as an uninterrupted script (job)",
+    (given) => completes(f, client(), given, newJob),
   );
-  it.each(TASK_COMMANDS)("$what: a retry gives the same reply and stored state as an uninterrupted script (once)", (given) =>
-    completes(f, client(), given, newKey),
+  it.each(TASK_COMMANDS)(
+    "$what: a retry gives the same reply and stored state as an uninterrupted script (once)",
+    (given) => completes(f, client(), given, newKey),
   );
-  it.each(JOB_COMMANDS)("$what: the next caller finds consistent state if the client dies without retrying (job)", (given) =>
-    leavesNothingBroken(f, callers(), given, newJob),
+  it.each(JOB_COMMANDS)(
+    "$what: the next caller finds consistent state if the client dies without retrying (job)",
+    (given) => leavesNothingBroken(f, callers(), given, newJob),
   );
-  it.each(TASK_COMMANDS)("$what: the next caller finds consistent state if the client dies without retrying (once)", (given) =>
-    leavesNothingBroken(f, callers(), given, newKey),
+  it.each(TASK_COMMANDS)(
+    "$what: the next caller finds consistent state if the client dies without retrying (once)",
+    (given) => leavesNothingBroken(f, callers(), given, newKey),
   );
 
   it("an oversized job history is trimmed to 200 runs over several deliveries", async () => {
@@ -45,25 +49,29 @@ onRealEngine("a cron or once script interrupted at any command", (f) => {
   });
 });
 
-onRealEngine("a cron or once script interrupted in one Holdfast version and followed by another version", (f) => {
-  const { newJob, newKey } = newTasks(f);
-  const commandsOf = ({ core, cron }: Version) =>
-    cron.storeCommands(core.restStore({ url: f.gateway.url, token: TOKEN, retry: { retries: 0 } }));
+onRealEngine(
+  "a cron or once script interrupted in one Holdfast version and followed by another version",
+  (f) => {
+    const { newJob, newKey } = newTasks(f);
+    const commandsOf = ({ core, cron }: Version) =>
+      cron.storeCommands(core.restStore({ url: f.gateway.url, token: TOKEN, retry: { retries: 0 } }));
 
-  for (const release of releases)
-    for (const [stopped, later] of [
-      [current, release],
-      [release, current],
-    ] as const)
-      describe(`interrupted in ${stopped.name}, continued by ${later.name}`, () => {
-        const callers = () => ({ stopped: commandsOf(stopped), later: commandsOf(later), current: false });
-        // Released versions create the record if it's missing, and set its TTL last.
-        const own = ({ unlisted }: StoppedCommand) => stopped === current || !unlisted;
-        it.each(JOB_COMMANDS.filter(own))("$what: the next caller finds consistent state (job)", (given) =>
-          leavesNothingBroken(f, callers(), given, newJob),
-        );
-        it.each(TASK_COMMANDS.filter(own))("$what: the next caller finds consistent state (once)", (given) =>
-          leavesNothingBroken(f, callers(), given, newKey),
-        );
-      });
-});
+    for (const release of releases)
+      for (const [stopped, later] of [
+        [current, release],
+        [release, current],
+      ] as const)
+        describe(`interrupted in ${stopped.name}, continued by ${later.name}`, () => {
+          const callers = () => ({ stopped: commandsOf(stopped), later: commandsOf(later), current: false });
+          // Released versions create the record if it's missing, and set its TTL last.
+          const own = ({ unlisted }: StoppedCommand) => stopped === current || !unlisted;
+          it.each(JOB_COMMANDS.filter(own))("$what: the next caller finds consistent state (job)", (given) =>
+            leavesNothingBroken(f, callers(), given, newJob),
+          );
+          it.each(TASK_COMMANDS.filter(own))(
+            "$what: the next caller finds consistent state (once)",
+            (given) => leavesNothingBroken(f, callers(), given, newKey),
+          );
+        });
+  },
+);

@@ -5,7 +5,10 @@ const VIEWS = ["#/", "#/locks/look%3A1", "#/overview", "#/keys", "#/audit"];
 
 // Accessibility: keyboard, small and large screens, light and dark, screen readers.
 
-test("signing in, opening a lock, and using the force release dialog work with only the keyboard", async ({ scene, page }) => {
+test("signing in, opening a lock, and using the force release dialog work with only the keyboard", async ({
+  scene,
+  page,
+}) => {
   await scene.acquire("keyboard:1");
   const focused = () => page.evaluate(() => document.activeElement?.textContent?.trim() ?? "");
   const tabTo = async (text: string | RegExp) => {
@@ -52,7 +55,11 @@ test("signing in, opening a lock, and using the force release dialog work with o
   await expect.poll(focused, SOON).toMatch(/^Force release/);
 });
 
-test("the main views fit small and large windows and pass axe accessibility checks", async ({ scene, visit, page }) => {
+test("the main views fit small and large windows and pass axe accessibility checks", async ({
+  scene,
+  visit,
+  page,
+}) => {
   await scene.acquire("look:1", { metadata: { host: "worker-1", job: 42 } });
   const waiting = scene.beside().acquire("look:1", { waitMs: 60_000, metadata: "next" });
   waiting.catch(() => {});

@@ -3,13 +3,19 @@ import { OPERATOR, SOON, test } from "../fixture.ts";
 
 // Signing in, and what each kind of key can use.
 
-test("signing in with an invalid API key shows an error and doesn't store the key", async ({ visit, page }) => {
+test("signing in with an invalid API key shows an error and doesn't store the key", async ({
+  visit,
+  page,
+}) => {
   await visit.signIn({ key: "hf_not-a-key-of-this-service" });
   await page.getByText("This API key isn't valid for this service.").waitFor();
   expect(await page.evaluate(() => sessionStorage.length + localStorage.length)).toBe(0);
 });
 
-test("the API key is sent only in the Authorization header and is stored until sign-out", async ({ visit, page }) => {
+test("the API key is sent only in the Authorization header and is stored until sign-out", async ({
+  visit,
+  page,
+}) => {
   await visit.signIn();
   const { requests } = visit;
   await page.getByRole("heading", { name: "Locks" }).waitFor();
@@ -29,7 +35,11 @@ test("the API key is sent only in the Authorization header and is stored until s
   await page.getByLabel("API key").waitFor();
 });
 
-test("the dashboard shows only what the API key's scopes allow and names the missing scope", async ({ scene, visit, page }) => {
+test("the dashboard shows only what the API key's scopes allow and names the missing scope", async ({
+  scene,
+  visit,
+  page,
+}) => {
   const lease = await scene.acquire("read-only");
   await visit.signIn(await scene.makeKey("locks:acquire"));
   await page.getByText("Your key doesn't have permission to read locks.").waitFor();
@@ -46,7 +56,11 @@ test("the dashboard shows only what the API key's scopes allow and names the mis
   await page.getByText("Your key doesn't have permission to manage keys").waitFor();
 });
 
-test("the user is signed out if the service rejects the API key with a 401", async ({ scene, visit, page }) => {
+test("the user is signed out if the service rejects the API key with a 401", async ({
+  scene,
+  visit,
+  page,
+}) => {
   await visit.signIn();
   await page.getByRole("heading", { name: "Locks" }).waitFor();
   const { json } = await scene.call("GET", "/v1/me", undefined, "hf_revoked-meanwhile-by-somebody");
@@ -56,7 +70,11 @@ test("the user is signed out if the service rejects the API key with a 401", asy
   expect(await page.evaluate(() => sessionStorage.length)).toBe(0);
 });
 
-test("an operator can create an API key, see it once, revoke it, and find the revocation in the audit log", async ({ scene, visit, page }) => {
+test("an operator can create an API key, see it once, revoke it, and find the revocation in the audit log", async ({
+  scene,
+  visit,
+  page,
+}) => {
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   await visit.signIn();
   await page.getByRole("link", { name: "Keys" }).click();

@@ -7,7 +7,11 @@ const HOSTILE = "<img src=x onerror=alert(5)>\u202egnp\n    at nightly (job.ts:1
 
 // Tests `holdfast/cron` jobs that share the service's database.
 
-test("the job list shows each job's outcome, and a job's page shows its runs", async ({ scene, visit, page }) => {
+test("the job list shows each job's outcome, and a job's page shows its runs", async ({
+  scene,
+  visit,
+  page,
+}) => {
   await untilWithinOneHour(45_000);
   const release = await history(scene);
   await page.emulateMedia({ reducedMotion: "reduce" });

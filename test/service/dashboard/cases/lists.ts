@@ -18,7 +18,10 @@ const HOSTILE = [
 
 // Lists that are empty or very long, and names that try to inject markup.
 
-test("a tenant with no locks or jobs sees empty states, with sample code for creating a job", async ({ visit, page }) => {
+test("a tenant with no locks or jobs sees empty states, with sample code for creating a job", async ({
+  visit,
+  page,
+}) => {
   await visit.signIn({ tenant: "nobody" });
   await page.getByText("No locks are in use.").waitFor();
   await page.getByText("Tenant nobody").waitFor();
@@ -29,7 +32,10 @@ test("a tenant with no locks or jobs sees empty states, with sample code for cre
   await visit.look("jobs-empty");
 });
 
-test("an idle tab polls less often and shows a notice until the user is active again", async ({ visit, page }) => {
+test("an idle tab polls less often and shows a notice until the user is active again", async ({
+  visit,
+  page,
+}) => {
   await page.clock.install();
   await visit.signIn({ tenant: "unused" });
   await page.getByText("Live", { exact: true }).waitFor();
@@ -61,7 +67,11 @@ test("an alert's link opens the lock's page in the correct tenant", async ({ sce
   await page.getByText("Held", { exact: true }).first().waitFor();
 });
 
-test("the lock list loads 5,000 locks one page at a time, and doesn't poll while the tab is hidden", async ({ scene, visit, page }) => {
+test("the lock list loads 5,000 locks one page at a time, and doesn't poll while the tab is hidden", async ({
+  scene,
+  visit,
+  page,
+}) => {
   const locks = scene.beside("crowd");
   for (let from = 0; from < MANY; from += AT_ONCE) {
     const some = Array.from(
@@ -121,7 +131,11 @@ test("the lock list loads 5,000 locks one page at a time, and doesn't poll while
   }
 });
 
-test("lock names with HTML or control characters are shown as plain text in the list and on the lock's page", async ({ scene, visit, page }) => {
+test("lock names with HTML or control characters are shown as plain text in the list and on the lock's page", async ({
+  scene,
+  visit,
+  page,
+}) => {
   const metadata = { html: "<img src=x onerror=alert(4)>", bidi: "\u202eabc", long: "m".repeat(900) };
   for (const [name] of HOSTILE) await scene.acquire(name, { metadata });
   // URLs cannot contain an unpaired surrogate, so only the SDK can lock this name, and it has no page.

@@ -48,7 +48,11 @@ test("a lock's queue shows the label of each waiter's API key", async ({ scene, 
   await turn;
 });
 
-test("when a lock is released, its page moves waiters up the queue and adds the new holder to the timeline", async ({ scene, visit, page }) => {
+test("when a lock is released, its page moves waiters up the queue and adds the new holder to the timeline", async ({
+  scene,
+  visit,
+  page,
+}) => {
   const first = await scene.acquire("queue:1");
   const second = scene.acquire("queue:1", { waitMs: 20_000, metadata: "second" });
   second.catch(() => {});
@@ -74,7 +78,11 @@ test("when a lock is released, its page moves waiters up the queue and adds the 
   await page.locator(".facts").getByText("empty").waitFor();
 });
 
-test("force-releasing a lock requires confirmation and records the reason in the history and audit log", async ({ scene, visit, page }) => {
+test("force-releasing a lock requires confirmation and records the reason in the history and audit log", async ({
+  scene,
+  visit,
+  page,
+}) => {
   await scene.acquire("stuck");
   await visit.signIn({ at: "/#/locks/stuck" });
   await page.getByRole("button", { name: "Force release…" }).click();
@@ -98,7 +106,11 @@ test("force-releasing a lock requires confirmation and records the reason in the
   await visit.look("audit-phone");
 });
 
-test('the dashboard shows "Offline" when the network is down and catches up after reconnecting', async ({ scene, visit, page }) => {
+test('the dashboard shows "Offline" when the network is down and catches up after reconnecting', async ({
+  scene,
+  visit,
+  page,
+}) => {
   const lease = await scene.acquire("away");
   await visit.signIn({ at: "/#/locks/away" });
   await page.getByText("Live", { exact: true }).waitFor();
@@ -128,7 +140,10 @@ test("the dashboard reconnects an interrupted event stream with Last-Event-ID", 
   await page.getByText("Live", { exact: true }).waitFor();
 });
 
-test("the overview shows lock acquisition counts and keeps the selected period when the tenant changes", async ({ visit, page }) => {
+test("the overview shows lock acquisition counts and keeps the selected period when the tenant changes", async ({
+  visit,
+  page,
+}) => {
   await visit.signIn();
   await page.getByRole("link", { name: "Overview" }).click();
   await page.getByRole("heading", { name: "Acquisitions per minute" }).waitFor();
@@ -150,7 +165,11 @@ test("the overview shows lock acquisition counts and keeps the selected period w
   await page.getByRole("button", { name: "6 h", pressed: true }).waitFor();
 });
 
-test("the overview and a lock's page show each quorum node's state and vote", async ({ scene, visit, page }) => {
+test("the overview and a lock's page show each quorum node's state and vote", async ({
+  scene,
+  visit,
+  page,
+}) => {
   await using service = await scene.overNodes();
   const taken = await service.call("POST", "/v1/locks/on-nodes/acquire", { waitMs: 0, ttlMs: 60_000 });
   expect(taken.status).toBe(200);

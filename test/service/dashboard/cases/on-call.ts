@@ -6,76 +6,83 @@ const WIDTHS = [1440, 1024, 390];
 
 // What an on-call engineer sees and does.
 
-test.for(WIDTHS)("the lock and job pages show an incident's stuck locks and failed jobs at a width of %i px", async (width, { visit, page }) => {
-  await page.setViewportSize({ width, height: 900 });
-  await page.emulateMedia({ reducedMotion: "reduce", colorScheme: width === 1024 ? "dark" : "light" });
-  await showNight(page);
-  await visit.signIn();
+test.for(WIDTHS)(
+  "the lock and job pages show an incident's stuck locks and failed jobs at a width of %i px",
+  async (width, { visit, page }) => {
+    await page.setViewportSize({ width, height: 900 });
+    await page.emulateMedia({ reducedMotion: "reduce", colorScheme: width === 1024 ? "dark" : "light" });
+    await showNight(page);
+    await visit.signIn();
 
-  // All navigation links fit in the viewport.
-  const links = page.getByRole("navigation", { name: "Main" }).getByRole("link");
-  for (const link of await links.all()) {
-    const box = await link.boundingBox();
-    expect((box?.x ?? -1) >= 0 && (box?.x ?? 0) + (box?.width ?? 0) <= width).toBe(true);
-  }
-  // No card is alone in its row, unless all are.
-  const cards = page.locator(".stuck .card");
-  await cards.nth(3).waitFor();
-  const rows = Map.groupBy(
-    await Promise.all((await cards.all()).map((card) => card.boundingBox())),
-    (box) => box?.y,
-  );
-  expect(new Set([...rows.values()].map((row) => row.length)).size).toBe(1);
-  await cards.getByRole("link", { name: /^backup.*no space left on device/ }).waitFor();
-  await cards.getByRole("link", { name: /^payments:settle 186 waiting.*plus 60 stale/ }).waitFor();
-  await cards.getByRole("link", { name: /^payments:settle .* ago expired \(settlement\)/ }).waitFor();
-  await visit.look(`night-locks-${width}`);
+    // All navigation links fit in the viewport.
+    const links = page.getByRole("navigation", { name: "Main" }).getByRole("link");
+    for (const link of await links.all()) {
+      const box = await link.boundingBox();
+      expect((box?.x ?? -1) >= 0 && (box?.x ?? 0) + (box?.width ?? 0) <= width).toBe(true);
+    }
+    // No card is alone in its row, unless all are.
+    const cards = page.locator(".stuck .card");
+    await cards.nth(3).waitFor();
+    const rows = Map.groupBy(
+      await Promise.all((await cards.all()).map((card) => card.boundingBox())),
+      (box) => box?.y,
+    );
+    expect(new Set([...rows.values()].map((row) => row.length)).size).toBe(1);
+    await cards.getByRole("link", { name: /^backup.*no space left on device/ }).waitFor();
+    await cards.getByRole("link", { name: /^payments:settle 186 waiting.*plus 60 stale/ }).waitFor();
+    await cards.getByRole("link", { name: /^payments:settle .* ago expired \(settlement\)/ }).waitFor();
+    await visit.look(`night-locks-${width}`);
 
-  await visit.goto(`#/locks/${encodeURIComponent(STUCK)}`);
-  const top = async (name: string) =>
-    (await page.getByRole("heading", { name, exact: true }).boundingBox())?.y ?? 0;
-  await page.getByRole("heading", { name: "Queue" }).waitFor();
-  expect(await top("Timeline")).toBeLessThan(await top("Queue"));
-  expect(await page.locator(".waiters > li").count()).toBe(5);
-  // Dead waiters aren't counted and don't hide live ones.
-  await page.getByText("186 waiters, plus 60 stale").waitFor();
-  expect(await page.locator(".waiters .queue").allTextContents()).toEqual(["61", "62", "63", "64", "65"]);
-  // Hundreds of waiters collapse into one row, so the latest holds stay visible. They're from yesterday, so they
-  // include the date.
-  const events = page.locator(".events tbody tr");
-  expect(await events.nth(0).textContent()).toContain("246 queued");
-  expect(await events.nth(1).textContent()).toContain("acquired");
-  await page.getByRole("row").filter({ hasText: "expired" }).waitFor();
-  const times = await page
-    .locator(".events time")
-    .evaluateAll((all) => all.map((time) => time.getAttribute("datetime")));
-  expect(times).toEqual([...times].sort().reverse());
-  // It's immediately clear that the holder is alive.
-  await page
-    .locator(".people")
-    .getByText(/^renewed \d+ s ago$/)
-    .waitFor();
-  await visit.look(`night-lock-${width}`);
+    await visit.goto(`#/locks/${encodeURIComponent(STUCK)}`);
+    const top = async (name: string) =>
+      (await page.getByRole("heading", { name, exact: true }).boundingBox())?.y ?? 0;
+    await page.getByRole("heading", { name: "Queue" }).waitFor();
+    expect(await top("Timeline")).toBeLessThan(await top("Queue"));
+    expect(await page.locator(".waiters > li").count()).toBe(5);
+    // Dead waiters aren't counted and don't hide live ones.
+    await page.getByText("186 waiters, plus 60 stale").waitFor();
+    expect(await page.locator(".waiters .queue").allTextContents()).toEqual(["61", "62", "63", "64", "65"]);
+    // Hundreds of waiters collapse into one row, so the latest holds stay visible. They're from yesterday, so they
+    // include the date.
+    const events = page.locator(".events tbody tr");
+    expect(await events.nth(0).textContent()).toContain("246 queued");
+    expect(await events.nth(1).textContent()).toContain("acquired");
+    await page.getByRole("row").filter({ hasText: "expired" }).waitFor();
+    const times = await page
+      .locator(".events time")
+      .evaluateAll((all) => all.map((time) => time.getAttribute("datetime")));
+    expect(times).toEqual([...times].sort().reverse());
+    // It's immediately clear that the holder is alive.
+    await page
+      .locator(".people")
+      .getByText(/^renewed \d+ s ago$/)
+      .waitFor();
+    await visit.look(`night-lock-${width}`);
 
-  await visit.goto("#/jobs");
-  const job = (name: string) => page.getByRole("row").filter({ hasText: name });
-  await job("backup").getByText("no space left on device").waitFor();
-  expect(await job("report").textContent()).toMatch(/missed.*hasn't run for 4\d h/);
-  expect(await job("report").getByText("succeeded", { exact: true }).count()).toBe(0);
-  expect(await job("import").textContent()).toMatch(/abandoned.*a run was interrupted/);
-  await visit.look(`night-jobs-${width}`);
-  // The calendar shows the night's missed runs instead of a gap.
-  await visit.goto("#/jobs/report");
-  const slots = page.getByRole("group", { name: /^Runs by hours/ });
-  await slots
-    .getByRole("button", { name: /: 1 succeeded$/ })
-    .last()
-    .waitFor();
-  expect(await slots.getByRole("button", { name: /: 1 missed$/ }).count()).toBeGreaterThan(40);
-  await visit.look(`night-job-${width}`);
-});
+    await visit.goto("#/jobs");
+    const job = (name: string) => page.getByRole("row").filter({ hasText: name });
+    await job("backup").getByText("no space left on device").waitFor();
+    expect(await job("report").textContent()).toMatch(/missed.*hasn't run for 4\d h/);
+    expect(await job("report").getByText("succeeded", { exact: true }).count()).toBe(0);
+    expect(await job("import").textContent()).toMatch(/abandoned.*a run was interrupted/);
+    await visit.look(`night-jobs-${width}`);
+    // The calendar shows the night's missed runs instead of a gap.
+    await visit.goto("#/jobs/report");
+    const slots = page.getByRole("group", { name: /^Runs by hours/ });
+    await slots
+      .getByRole("button", { name: /: 1 succeeded$/ })
+      .last()
+      .waitFor();
+    expect(await slots.getByRole("button", { name: /: 1 missed$/ }).count()).toBeGreaterThan(40);
+    await visit.look(`night-job-${width}`);
+  },
+);
 
-test("force release doesn't end a newer lease than the one shown in the dialog", async ({ scene, visit, page }) => {
+test("force release doesn't end a newer lease than the one shown in the dialog", async ({
+  scene,
+  visit,
+  page,
+}) => {
   const name = "shown-holder";
   const inspect = async () => (await scene.call("GET", `/v1/locks/${name}`)).json;
   const handOver = async (from: { owner: string }, host: string) => {
@@ -110,7 +117,11 @@ test("force release doesn't end a newer lease than the one shown in the dialog",
   expect((await inspect()).holders).toMatchObject([{ fence: third.fence }]);
 });
 
-test("searching by holder shows the locks it holds now and the locks it held before", async ({ scene, visit, page }) => {
+test("searching by holder shows the locks it holds now and the locks it held before", async ({
+  scene,
+  visit,
+  page,
+}) => {
   const metadata = { host: "build-9" };
   const done = await scene.acquire("by-holder:done", { metadata });
   await scene.call("POST", `/v1/locks/${done.name}/release`, { owner: done.owner, fence: done.fence });
@@ -126,7 +137,11 @@ test("searching by holder shows the locks it holds now and the locks it held bef
   expect(new URL(page.url()).hash).toBe("#/?holder=build-9");
 });
 
-test("an operator can allow a successful job to run again from the job's page", async ({ scene, visit, page }) => {
+test("an operator can allow a successful job to run again from the job's page", async ({
+  scene,
+  visit,
+  page,
+}) => {
   const deliver = () => scene.cron("worker-1").run({ job: "bad-data", occurrence: "1" }, () => {});
   await deliver();
   await visit.signIn({ at: "/#/jobs/bad-data" });
@@ -140,7 +155,11 @@ test("an operator can allow a successful job to run again from the job's page", 
   expect((await deliver()).outcome).toBe("ran");
 });
 
-test("an operator can allow failed jobs to run again, in bulk or from a job's page", async ({ scene, visit, page }) => {
+test("an operator can allow failed jobs to run again, in bulk or from a job's page", async ({
+  scene,
+  visit,
+  page,
+}) => {
   const cron = scene.cron("worker-1");
   const names = ["many:a", "many:b", "many:c"];
   const deliver = (job: string, work: () => void) =>

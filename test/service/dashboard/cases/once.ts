@@ -41,7 +41,11 @@ test("an operator can look up a `once` key, view its stored result as plain text
     .toMatchObject({ action: "once-forgotten", target: `once:${key}`, reason: "no credits were added" });
 });
 
-test("a `once` key isn't cleared if it starts running while the confirmation dialog is open", async ({ scene, visit, page }) => {
+test("a `once` key isn't cleared if it starts running while the confirmation dialog is open", async ({
+  scene,
+  visit,
+  page,
+}) => {
   const once = createOnce({ store: scene.store });
   await expect(once("mail:7", () => Promise.reject(new Error("mailbox full")))).rejects.toThrow();
   await visit.signIn();
@@ -58,7 +62,11 @@ test("a `once` key isn't cleared if it starts running while the confirmation dia
   expect(await once.peek("mail:7")).toMatchObject({ state: "remembered" });
 });
 
-test("an idempotent request whose handler threw is shown as interrupted, with the 409 that a retry gets", async ({ scene, visit, page }) => {
+test("an idempotent request whose handler threw is shown as interrupted, with the 409 that a retry gets", async ({
+  scene,
+  visit,
+  page,
+}) => {
   const handler = idempotent((_request: Request) => Promise.reject(new Error("no card reader")), {
     store: scene.store,
   });

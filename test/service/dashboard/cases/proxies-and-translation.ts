@@ -7,7 +7,11 @@ import { test } from "../fixture.ts";
 
 // Tests the dashboard behind proxies and in browsers that translate pages.
 
-test("the dashboard works under a reverse proxy's path prefix and disables browser translation", async ({ scene, visit, page }) => {
+test("the dashboard works under a reverse proxy's path prefix and disables browser translation", async ({
+  scene,
+  visit,
+  page,
+}) => {
   await using site = await proxy(scene.url, (url) =>
     url.startsWith("/ops/locks/") ? url.slice("/ops/locks".length) : undefined,
   );
@@ -26,13 +30,20 @@ test("the dashboard works under a reverse proxy's path prefix and disables brows
   await page.getByRole("heading", { name: "Locks" }).waitFor();
 });
 
-test("the page says that the URL must end with a slash if its assets fail to load", async ({ scene, page }) => {
+test("the page says that the URL must end with a slash if its assets fail to load", async ({
+  scene,
+  page,
+}) => {
   await using site = await proxy(scene.url, (url) => (url === "/locks" ? "/" : undefined));
   await page.goto(`${site.url}/locks`);
   await page.getByText("the URL must end with a slash").waitFor();
 });
 
-test("the dashboard keeps the API key when a proxy's single sign-on session expires", async ({ scene, visit, page }) => {
+test("the dashboard keeps the API key when a proxy's single sign-on session expires", async ({
+  scene,
+  visit,
+  page,
+}) => {
   await using site = await proxy(scene.url, (url, cookie) => (cookie.includes("sso=ann") ? url : "sign-on"));
   const signOn = () =>
     page.context().addCookies([{ name: "sso", value: "ann", url: site.url, httpOnly: true }]);
@@ -47,7 +58,11 @@ test("the dashboard keeps the API key when a proxy's single sign-on session expi
   await page.getByRole("heading", { name: "Overview" }).waitFor();
 });
 
-test("a page reloaded during an outage keeps the API key and recovers when the outage ends", async ({ scene, visit, page }) => {
+test("a page reloaded during an outage keeps the API key and recovers when the outage ends", async ({
+  scene,
+  visit,
+  page,
+}) => {
   const { key } = await scene.makeKey("locks:read");
   await visit.signIn({ key });
   await page.getByRole("heading", { name: "Locks" }).waitFor();

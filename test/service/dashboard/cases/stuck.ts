@@ -3,7 +3,11 @@ import { SOON, test } from "../fixture.ts";
 
 // What an operator sees first after an alert, and the possible actions.
 
-test("the lock list's sort order and filters are stored in the URL and survive a reload", async ({ scene, visit, page }) => {
+test("the lock list's sort order and filters are stored in the URL and survive a reload", async ({
+  scene,
+  visit,
+  page,
+}) => {
   for (const name of ["order:a", "order:b"]) await scene.acquire(name);
   await scene.acquire("order:pool", { kind: "semaphore", permits: 2 });
   await visit.signIn();
@@ -25,7 +29,11 @@ test("the lock list's sort order and filters are stored in the URL and survive a
   expect(await page.getByLabel("Name starts with").inputValue()).toBe("");
 });
 
-test("an operator can release one semaphore holder without releasing the others", async ({ scene, visit, page }) => {
+test("an operator can release one semaphore holder without releasing the others", async ({
+  scene,
+  visit,
+  page,
+}) => {
   const permit = { kind: "semaphore", permits: 3 };
   for (const worker of ["one", "two"])
     await scene.acquire("release-one", { ...permit, metadata: { worker } });

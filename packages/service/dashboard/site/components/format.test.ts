@@ -53,4 +53,6 @@ test.each([
   ["\u{1f468}\u200d\u{1f469}", "\u{1f468}\u200d\u{1f469}"],
   ["a\u200db", "a‹U+200D›b"],
   ["\u{e0041}", "‹U+E0041›"],
-])("plain() escapes only invisible or misleading characters in %j", (text, shown) => expect(plain(text)).toBe(shown));
+])("plain() escapes only invisible or misleading characters in %j", (text, shown) =>
+  expect(plain(text)).toBe(shown),
+);

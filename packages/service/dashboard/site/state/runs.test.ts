@@ -15,8 +15,20 @@ const ago = (at: number) => `${100 - at} s`;
 const full = { error: "Error: no space left\n    at backup" };
 
 test.each([
-  ["as missed if its last success is too old", true, [run("succeeded", 10)], "missed", /^hasn't run for 90 s; check/],
-  ["as failed, with the first line of the error", true, [run("failed", 20, full), run("succeeded", 10)], "failed", /^Error: no space left$/],
+  [
+    "as missed if its last success is too old",
+    true,
+    [run("succeeded", 10)],
+    "missed",
+    /^hasn't run for 90 s; check/,
+  ],
+  [
+    "as failed, with the first line of the error",
+    true,
+    [run("failed", 20, full), run("succeeded", 10)],
+    "failed",
+    /^Error: no space left$/,
+  ],
   [
     "as failed, skipping blank lines in the error",
     false,
@@ -24,8 +36,20 @@ test.each([
     "failed",
     /^Error: Invalid call$/,
   ],
-  ["as failed if a skipped run follows the failure", false, [run("skipped", 30), run("failed", 20, full)], "failed", /no space/],
-  ["as abandoned if its run was interrupted", false, [run("abandoned", 20)], "abandoned", /^a run was interrupted/],
+  [
+    "as failed if a skipped run follows the failure",
+    false,
+    [run("skipped", 30), run("failed", 20, full)],
+    "failed",
+    /no space/,
+  ],
+  [
+    "as abandoned if its run was interrupted",
+    false,
+    [run("abandoned", 20)],
+    "abandoned",
+    /^a run was interrupted/,
+  ],
   ["as succeeded, with no problem message", false, [run("succeeded", 10)], "succeeded", undefined],
 ] as const)("a job is shown %s (overdue: %s)", (_, overdue, runs, state, problem) => {
   const job = { overdue, lastSucceededAt: 10, runs };
