@@ -26,9 +26,9 @@ test("the client stops retrying after a call exhausts its retries, and resumes o
 });
 
 test.each([
-  ["fails immediately", true],
-  ["times out", false],
-])("when a browser request %s, the client checks for a CORS rejection: %j", async (_, failsAtOnce) => {
+  ["checks for a CORS rejection if a request fails immediately", true],
+  ["doesn't check for a CORS rejection if a request times out", false],
+])("a client in a browser %s", async (_, failsAtOnce) => {
   vi.stubGlobal("location", { origin: "https://app.example", href: "https://app.example/" });
   onTestFinished(() => void vi.unstubAllGlobals());
   let checks = 0;

@@ -31,7 +31,7 @@ onEveryEngine("the gateway's usage meter", (server) => {
     ["plain", SCRIPT],
     ["allow-key-locking", `#!lua flags=allow-key-locking\n${SCRIPT}`],
   ])(
-    "bills 4 commands for a %s script that makes 3 calls, and 2 extra for a transaction",
+    "bills 4 commands for a script that makes 3 calls, and 2 extra for a transaction (%s script)",
     async (_, script) => {
       const keysAndArgs = ["1", "key", "value"];
       const { json } = await server.wire.run("SCRIPT", "LOAD", script);

@@ -102,7 +102,7 @@ describe("serverError", () => {
     ["OOM command not allowed", false],
     ["ERR ACL failure in script: User app has no permissions to run the 'publish' command", true],
     ["NOPERM this user has no permissions to run the 'eval' command", false],
-  ])("treats '%s' as possibly leaving a lock to release: %s", (line, mayLeave) => {
+  ])("reports whether '%s' may leave a lock to release (expected: %s)", (line, mayLeave) => {
     expect(serverError("acquire", line) instanceof UnacknowledgedError).toBe(mayLeave);
   });
 

@@ -54,7 +54,7 @@ describe("the `availability` history check", () => {
     ]);
   });
 
-  it("reports an unavailable error if the only fault was a client pause that ended as the call began", () => {
+  it("reports an unavailable error if the only fault was a pause (feltMs: 0) ending as the call began", () => {
     expect(check(fault(0, "client", { client: "a", until: 1000, feltMs: 0 }))).toHaveLength(1);
   });
 });

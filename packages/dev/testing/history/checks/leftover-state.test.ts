@@ -72,7 +72,7 @@ describe("the `leftovers` history check when every fault is recorded", () => {
     expect(prompt(server(20, [], ["a1"]), away, repeated)).toHaveLength(1);
   });
 
-  it("ignores a rejected call's lease only if a request duplicated by the network created it", () => {
+  it("ignores a lease that a duplicate request, not the original, created before the call was rejected", () => {
     const away = { ...a1.failed(100), turnedAway: true };
     const repeated = server(50, [a1.holds(1500, 1)], [], { byDuplicate: true });
     expect(prompt(repeated, server(60, [a1.holds(1500, 1)], ["b1"]), away)).toEqual([]);
