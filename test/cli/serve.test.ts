@@ -63,7 +63,7 @@ it("holdfast serve uses UPSTASH_REDIS_URL if HOLDFAST_API_KEY is set, and in-mem
   }
 });
 
-it("holdfast serve with no database generates an API key, starts in under 2 s of CPU time, and exits cleanly", async () => {
+it("holdfast serve with no database generates an API key, starts in under 2 s of CPU time, and leaves no processes behind", async () => {
   const service = serve();
   const url = await ready(service);
   const engines = childrenOf(service.pid);

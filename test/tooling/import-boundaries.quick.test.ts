@@ -29,7 +29,7 @@ it.each([
 it.each([
   ["a sibling folder in the same layer", "sdk/core/quorum/vote.ts", "../lease/lease.ts"],
   ["a higher-layer file in its own folder", "sdk/core/errors.ts", "./create-locks.ts"],
-  ["a lower-layer module that is not a declared dependency", ONCE, "../compat/redlock/index.ts"],
+  ["an undeclared dependency listed earlier in MODULES", ONCE, "../compat/redlock/index.ts"],
   ["another package by relative path", "sdk/client/client.ts", "../../service/protocol/index.ts"],
   [
     "a module's files other than those it is allowed to use",
@@ -37,7 +37,7 @@ it.each([
     "../../once/call.ts",
   ],
   ["its own package by package name", ONCE, "holdfast/cron"],
-  ["a disallowed module by using a .js extension", ONCE, "../cron/index.js"],
+  ["a path that ends in .js instead of .ts", ONCE, "../cron/index.js"],
   ["a test helper", "sdk/core/errors.ts", "./test-clock.ts"],
   ["a file outside packages/", ONCE, "../../../test/support/fixture.ts"],
 ])("a file may not import from %s", (_, file, source) => {

@@ -120,7 +120,7 @@ test("a revoked API key is rejected immediately by the revoking instance, and by
   expectProblem(await here.call("DELETE", "/v1/keys/..%2Fx"), 422, "invalid-argument");
 });
 
-test("an expired API key is rejected and deleted a month later, and a past expiresAt is invalid", async () => {
+test("an API key is rejected once it expires and deleted a month later, and a past expiresAt is invalid", async () => {
   const options = service.options();
   const caller = callerOf(options);
   const { key } = await caller.newKey({ expiresAt: Date.now() + 60_000 });

@@ -115,7 +115,7 @@ describe.each(TABLE)("$route", ({ route, scope, names }) => {
     expect((await walk(route, key)).status).toBe(scope ? 403 : 200);
   });
 
-  test("does not expose names outside the API key's prefixes", async () => {
+  test("rejects or hides names outside the API key's prefixes", async () => {
     const { status, text } = await walk(route, (await newKey({ prefixes: ["mine:"] })).key);
     if (names === "checked") expect(status, text).toBe(403);
     else expect(status, text).toBe(route.startsWith("DELETE") ? 404 : 200);

@@ -39,7 +39,7 @@ test.each<[Scope[], boolean]>([
   [["locks:take-over"], false],
   [["locks:acquire"], true],
   [["locks:admin"], true],
-])("an API key with locks:read plus %j can read a stored HTTP response: %s", async (scopes, isAllowed) => {
+])("stored HTTP responses need more than locks:read (plus %j, allowed: %s)", async (scopes, isAllowed) => {
   const { key, send, keyWith } = await shop(answer);
   await send();
   const caller = await keyWith("locks:read", ...scopes);

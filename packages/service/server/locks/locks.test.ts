@@ -9,7 +9,7 @@ const look = (path: string): Promise<Answer> => service.call("GET", path);
 test.each([
   ["readers", { kind: "read" }, { kind: "write" }],
   ["semaphore holders", { kind: "semaphore", permits: 2 }, { kind: "semaphore", permits: 2, weight: 2 }],
-])("%s share a lock and block an exclusive acquire, with or without waitMs", async (_, shared, whole) => {
+])("%s share a lock and block a full-capacity acquire, with or without waitMs", async (_, shared, whole) => {
   const { path } = newLock();
   for (const waitMs of [0, 50]) {
     const { lease } = (await post(`${path}/acquire`, { ...shared, waitMs })).json;
