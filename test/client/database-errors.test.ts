@@ -19,7 +19,7 @@ async function post({ url }: RunningService, path: string, body: object): Promis
 }
 
 test.each(REFUSALS)(
-  "the client rejects with refused and the reason $reason for the matching database error",
+  "the client rejects with refused and the reason $reason for the database error $error",
   async ({ error, reason }) => {
     await using service = await startService();
     // With an API key, the database error occurs earlier, during key lookup.

@@ -28,7 +28,7 @@ it.each<[TokenRights, string[]]>([
   [{ names: ["document:4", "invoice:1"] }, ["document:4"]],
   [{ names: [] }, []],
   [{ prefixes: ["document:4"] }, ["document:4", "document:42"]],
-])("a token with the rights %j can take over and read only %j", async (rights, allowed) => {
+])("a token with the permissions %j can take over and read only %j", async (rights, allowed) => {
   for (const name of HELD) {
     const { status } = await call(rights, `locks/${name}/acquire`, { steal: true, ttlMs: 60_000 });
     expect([name, status]).toEqual([name, allowed.includes(name) ? 200 : 403]);

@@ -133,7 +133,7 @@ besideRedis("compatibility with redlock 4", (side) => {
     }
   });
 
-  it("P12 invalid arguments fail with an argument error", async () => {
+  it("P12 fails for an empty resource name, a TTL that's too short, or no clients", async () => {
     const redlock = packages.facade.make(side);
     await expect(redlock.lock("", 1000)).rejects.toMatchObject({ code: "invalid-argument" });
     await expect(redlock.lock("x", 1)).rejects.toMatchObject({ code: "invalid-argument" });

@@ -172,7 +172,7 @@ besideRedis("compatibility with redlock 5", (side) => {
   describe("improvements over the original redlock", () => {
     const make = packages.facade.make;
 
-    it("P5 using() aborts its signal with a lost error if the server stops responding", async () => {
+    it("P5 using() aborts its signal as lost within 1.5 TTLs if the server stops responding", async () => {
       const started = performance.now();
       const [begun, over] = [gate(), gate()];
       let reason: Error | undefined;

@@ -35,7 +35,7 @@ onEveryEngine("request batching", (fixture) => {
   ];
 
   it.each(stores)(
-    "%s serves 1,500 concurrent acquires in order, with fewer than 64 requests in flight",
+    "%s batches 1,500 concurrent acquires, with under 64 requests in flight and the backlog served in order",
     async (kind, makeStore) => {
       const { count, restore } = countRequests(`${kind}-`);
       try {

@@ -118,7 +118,7 @@ onEveryEngine("errors from database failures", (fixture) => {
     },
   );
 
-  it("tryAcquire rejects after two attempts and about 5 seconds if the database doesn't respond", async () => {
+  it("tryAcquire tries twice and rejects within 5.5 seconds if the database doesn't respond", async () => {
     const { locks, network } = await fixture.warmClient({ timeoutMs: 5000 });
     network.fail({ action: "hang", times: 2 });
     const started = performance.now();

@@ -240,7 +240,7 @@ for (const { title, lockCount, write, values } of [update, transaction(1), trans
       expect(outcomes).toContain("unknown-outcome: mine");
     });
 
-    it("P13 an interrupted write reports unknown-outcome, not lost, if it's force-released before the retry", async () => {
+    it("P13 an interrupted write reports unknown-outcome, not lost, if its lock is force-released before the retry", async () => {
       const { outcomes } = await atEveryPoint(fixture, async (stop) => {
         const { names, key } = scene();
         const { locks } = await client(async (url, init) => {

@@ -9,7 +9,7 @@ import { captureWarnings, outcomeOf, STOPPED } from "./support.ts";
 
 captureWarnings();
 
-onEveryEngine("lockedIfPossible on a database that Upstash has suspended", (f) => {
+onEveryEngine("lockedIfPossible on a database that Upstash has stopped", (f) => {
   const HTTP_STORES = {
     restStore: () => restStore({ url: f.gateway.url, token: TOKEN }),
     upstashStore: () => upstashStore(new Upstash({ url: f.gateway.url, token: TOKEN })),

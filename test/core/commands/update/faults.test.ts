@@ -37,7 +37,7 @@ onEveryEngine("update under faults", (fixture) => {
     };
   }
 
-  it("rejects with too-large and releases the lock if the stored value exceeds the reply size limit", async () => {
+  it("rejects with the reason too-large and releases the lock if the value exceeds the reply size limit", async () => {
     const key = fixture.name();
     await fixture.gateway.command("SET", key, "a large value");
     const { locks } = await client(async (url, init) => {

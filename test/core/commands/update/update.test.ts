@@ -200,7 +200,7 @@ onEveryEngine("update", (fixture) => {
         "either",
       ],
       ["an attemptId", ["key", increment, { attemptId: "shared-attempt" }], "attemptId"],
-    ])("P12 rejects %s before sending a request", async (_, args, text) => {
+    ])("P12 rejects %s, without sending a request", async (_, args, text) => {
       const { locks, network } = fixture.client();
       await expect(locks.update(...(args as Parameters<typeof locks.update>))).rejects.toMatchObject({
         code: "invalid-argument",
