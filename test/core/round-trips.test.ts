@@ -65,7 +65,7 @@ onEveryEngine("round trips", (fixture) => {
       [30_000, 2.3, 4.1],
       [2000, 1.3, 3.1],
     ])(
-      "20 contending callers with ttlMs: %i average at most %f round trips and %f requests each",
+      "20 callers with ttlMs: %i average at most %f round trips and %f requests each, excluding the callback",
       async (ttlMs, roundTrips, requests) => {
         const cost = await measure(20, ({ locks }, name) =>
           locks.request(name, { ttlMs }, () => sleep(RTT_MS)),

@@ -126,7 +126,7 @@ onEveryEngine("lockedResponse", (f) => {
     { chunks: 15, staysHeld: false },
     { chunks: 100, staysHeld: true },
   ])(
-    "buffers at most about 1 MB ahead of the reader for a body of $chunks 64 KB chunks",
+    "buffers at most about 1 MB ahead of the reader if the body has $chunks chunks of 64 KB",
     async ({ chunks, staysHeld }) => {
       const [name, { source, respond }] = [f.name(), eager(chunks)];
       const response = await lockedResponse(f.client().locks, name, respond);

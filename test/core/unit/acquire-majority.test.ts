@@ -115,8 +115,8 @@ it("a quorum acquire rejects with each node's reason once a majority is impossib
   );
 });
 
-it.each(["it has a majority without it", "it was aborted"])(
-  "a quorum acquire leaves no timer pending if a slow node votes no after %s",
+it.each(["it reached a majority", "it was aborted"])(
+  "a quorum acquire leaves no timer pending after %s, even if a slow node then votes no",
   async (reason) => {
     const clock = manualClock();
     const slow = late();

@@ -41,7 +41,7 @@ onEveryWay("P7 crashed waiters", (fixture, client, way) => {
   });
 
   it.each([2, 10, 40])(
-    "P7 %i crashed waiters delay the next live waiter only slightly longer than one does",
+    "P7 %i crashed waiters delay the next live waiter by about one claimMs in total, or two with polling",
     async (count) => {
       const { name, holder } = await heldName(fixture);
       const before = await channels(fixture);

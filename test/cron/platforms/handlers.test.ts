@@ -78,7 +78,7 @@ onEveryEngine("cron platform handlers", (f) => {
       expect(fired.sort()).toEqual([SMALL, FULL]);
     });
 
-    it("runs a second trigger for the same time even after the first trigger's run was forced again", async () => {
+    it("runs a second trigger for the same time even after a forced rerun of that time", async () => {
       const [job, at] = [f.name(), tomorrowAtSix()];
       await goTo(at);
       const fn = vi.fn();
