@@ -171,7 +171,7 @@ onEveryEngine("cron.run", (f) => {
       expect(await cron.look(job, NIGHT)).toMatchObject(marked);
     });
 
-    it("is aborted at lockAtMostForMs and recorded as abandoned, and the call rejects if it never returns", async () => {
+    it("has its lease renewed until lockAtMostForMs and is then aborted and abandoned if it never returns", async () => {
       const job = f.name();
       const { cron } = cronClient(f);
       const told = vi.fn();

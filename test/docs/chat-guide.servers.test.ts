@@ -229,7 +229,7 @@ onRealEngine("the chat guide's sample", (f) => {
         expect([chat.saved(), await chat.holder()]).toEqual([["one", "Hello"], undefined]);
       });
 
-    it.each(["the model breaks off", "saving fails"])(
+    it.each(["the model disconnects", "saving fails"])(
       "releases the thread's lock and unsubscribes from stop requests if %s",
       async (trouble) => {
         const chat = openChat();

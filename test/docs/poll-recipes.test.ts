@@ -68,7 +68,7 @@ onEveryEngine("the cron guides' polling sample", (f) => {
     });
   });
 
-  it("polls for both of two different Cloudflare triggers in the same minute", async () => {
+  it("polls twice if two different Cloudflare triggers fire in the same minute", async () => {
     await trigger(minute);
     await trigger(minute, "*/1 * * * *");
     expect(polls).toBe(2);

@@ -36,14 +36,14 @@ onEveryEngine("idempotency() and lockRoute() combined with other Hono middleware
     return answer();
   };
   it.each<[string, Around]>([
-    ["before idempotency()", (guard) => [timeout(500), guard]],
-    ["after idempotency()", (guard) => [guard, timeout(500)]],
-    ["after idempotency() that throws a 408", (guard) => [guard, timeout(500, new HTTPException(408))]],
-    ["after idempotency() that sends 503 with Retry-After", (guard) => [guard, timeout(500, tryAgain)]],
-    ["before idempotency() that sends 503 with Retry-After", (guard) => [timeout(500, tryAgain), guard]],
-    ["combined with idempotency() in every()", (guard) => [every(guard, timeout(500))]],
-    ["before idempotency() that returns instead of throwing", (guard) => [racing, guard]],
-  ])("a retry gets the handler's late response with a timeout middleware %s", async (_where, around) => {
+    ["comes before idempotency()", (guard) => [timeout(500), guard]],
+    ["comes after idempotency()", (guard) => [guard, timeout(500)]],
+    ["comes after idempotency() and throws a 408", (guard) => [guard, timeout(500, new HTTPException(408))]],
+    ["comes after idempotency() and sends 503 with Retry-After", (guard) => [guard, timeout(500, tryAgain)]],
+    ["comes before idempotency() and sends 503 with Retry-After", (guard) => [timeout(500, tryAgain), guard]],
+    ["is combined with idempotency() in every()", (guard) => [every(guard, timeout(500))]],
+    ["comes before idempotency() and returns instead of throwing", (guard) => [racing, guard]],
+  ])("a retry gets the handler's late response if a timeout middleware %s", async (_where, around) => {
     const { runs, send } = payments(
       around,
       late(() => Response.json({ paid: true }, { status: 201, headers: { location: "/payments/1" } })),

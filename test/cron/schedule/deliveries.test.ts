@@ -116,7 +116,7 @@ onEveryEngine("a scheduler's delivery", (f) => {
     return [runs, answers.filter(Boolean).length];
   }
 
-  it("succeeds within QStash's three retries when up to 20 messages arrive concurrently", async () => {
+  it("succeeds within QStash's three retries if 12 messages arrive concurrently, or 20 with overlap: 'allow'", async () => {
     expect(await messages(12)).toEqual([12, 12]);
     expect(await messages(5, { lockAtLeastForMs: 1500 })).toEqual([5, 5]);
     expect(await messages(20, { overlap: "allow" })).toEqual([20, 20]);

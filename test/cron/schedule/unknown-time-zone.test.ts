@@ -26,7 +26,7 @@ it.each([
   [1, 30],
   [1, -30],
 ])(
-  "cron.run runs each trigger once for an every-%i-minutes schedule that fires %i minutes off from UTC",
+  "cron.run runs each trigger once if the schedule '*/%i 9 * * *' fires %i minutes off from UTC",
   async (step, lateMinutes) => {
     const startAt = createStarter(`*/${step} 9 * * *`);
     const wrong: string[] = [];

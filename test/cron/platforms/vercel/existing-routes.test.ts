@@ -167,7 +167,7 @@ onEveryEngine("wrapping an existing cron route", (f) => {
     expect(await answer.json()).toMatchObject({ job: "report@preview" });
   });
 
-  it("returns 409 for a manual run with schedule headers, says to omit them, and then runs without them", async () => {
+  it("returns 409 for an off-schedule manual run with schedule headers, says to omit them, and runs without them", async () => {
     const fn = vi.fn();
     const route = vercelCron(f.name(), fn, options());
     await route(delivery());
