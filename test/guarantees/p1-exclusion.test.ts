@@ -9,7 +9,7 @@ const TTL_MS = 10_000;
 const RELIABLE_MS = 9898;
 
 onEveryEngine("P1 mutual exclusion", (fixture) => {
-  it("P1 a lease's remaining time excludes both request and reply latency", async () => {
+  it("P1 both request and reply latency are subtracted from a lease's remaining time", async () => {
     const clock = manualClock();
     const slow = async (...request: Parameters<typeof fetch>) => {
       clock.freeze(300);

@@ -92,7 +92,7 @@ const paths: Record<string, (scene: Scene) => Promise<unknown>> = {
 const faults: Record<string, Omit<Fault, "times">> = {
   "lost replies": { action: "drop-reply" },
   "lost requests": { action: "drop-request" },
-  silence: { action: "hang" },
+  hangs: { action: "hang" },
   "server errors": { action: "status", status: 500 },
   "script cache flushes": { action: "flush-scripts" },
   "duplicated requests": { action: "duplicate" },

@@ -81,7 +81,7 @@ onEveryEngine("Hono's idempotency() middleware", (fixture) => {
   });
 
   it.each([undefined, null, "", false, Number.NaN, "user:undefined", "null/7", "[object Object]"])(
-    "returns 401 caller-unknown if scope returns %s",
+    "returns 401 caller-unknown if scope returns %o",
     async (user) => {
       const app = appOver(fixture, { options: { scope: () => user as string } });
       expect([await told(await app.send()), app.runs.count]).toEqual(["401 caller-unknown", 0]);

@@ -87,7 +87,7 @@ onRealEngine("lockRoute", (fixture) => {
     expect(await held()).toBe(false);
   });
 
-  it.each(["a caller that leaves", "a HEAD request", "a middleware that replaces the response"])(
+  it.each(["a client disconnect", "a HEAD request", "a middleware that replaces the response"])(
     "holds the lock until the stream's producer finishes, despite %s",
     async (cause) => {
       const name = fixture.name();

@@ -21,7 +21,7 @@ it.each([
 );
 
 it.each(["", undefined, null, Number.NaN, {}])(
-  "onceKeyOfRequest rejects with invalid-argument if the caller or key is %s",
+  "onceKeyOfRequest rejects with invalid-argument if the caller or key is %o",
   async (value) => {
     const refusal = { code: "invalid-argument" };
     await expect(onceKeyOfRequest(value as never, "key")).rejects.toMatchObject(refusal);

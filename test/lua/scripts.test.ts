@@ -14,7 +14,7 @@ import { onEveryEngine } from "../support/fixture.ts";
 const scripts: Script[] = [generated, ofRuns, ofOnce, ofCron, ofFirst].flatMap((file) => Object.values(file));
 
 describe("generated Lua scripts", () => {
-  it.each([...generate()])("are up to date with the Lua sources in the generated file %s", (path, text) => {
+  it.each([...generate()])("in %s are up to date with the Lua sources", (path, text) => {
     expect(readFile(path), "stale: npm run generate").toBe(text);
   });
 

@@ -10,7 +10,7 @@ import { type Fixture, onEveryEngine, TOKEN } from "../support/fixture.ts";
 export function inBothWays(title: string, tests: (connect: () => Once, f: Fixture) => void): void {
   onEveryEngine(title, (f) => {
     const store = () => restStore({ url: f.gateway.url, token: TOKEN });
-    describe("with the lock's requests", () => tests(() => createOnce({ store: store() }), f));
+    describe("with combined requests", () => tests(() => createOnce({ store: store() }), f));
     describe("with separate requests", () =>
       tests(() => createOnce({ store: store(), locks: createLocks({ store: store() }) }), f));
   });

@@ -64,7 +64,7 @@ onEveryEngine("close()", (f) => {
 
   describe("on a locks client whose lease signal was passed to once() or a cron job", () => {
     const RUNS = {
-      once: (key: string, work: Work, signal?: AbortSignal) =>
+      "once()": (key: string, work: Work, signal?: AbortSignal) =>
         createOnce({ store: store() })(key, work, { ...(signal && { signal }) }),
       "a job": (job: string, work: Work, signal?: AbortSignal) =>
         createCron({ store: store() }).run({ job, occurrence: "today", ...(signal && { signal }) }, work),

@@ -20,7 +20,7 @@ onEveryEngine("once", (f) => {
     expect(charge).toHaveBeenCalledOnce();
   });
 
-  it("rejects waitMs: 0 during a run, and rejects a different fingerprint during and after the run", async () => {
+  it("times out with waitMs: 0 during a run, and rejects a different fingerprint during and after it", async () => {
     const key = f.name();
     const [began, end] = [gate(), gate()];
     const { once } = cronClient(f);

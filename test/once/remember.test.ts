@@ -26,7 +26,7 @@ inBothWays("the remember option of once()", (connect, f) => {
     ["notFound()", ofNext("NEXT_HTTP_ERROR_FALLBACK;404"), 2],
     ["redirect()", ofNext("NEXT_REDIRECT;replace;/done;307;"), 1],
   ])(
-    "when the function throws %s, rethrows it and runs again only if it isn't a redirect",
+    "rethrows %s and, when keeping only successes, runs again unless it's a redirect",
     async (_, thrown, runs) => {
       const [key, fn] = [f.name(), vi.fn(() => Promise.reject(thrown))];
       await expect(connect()(key, fn, onlySuccesses)).rejects.toBe(thrown);

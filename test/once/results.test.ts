@@ -78,7 +78,7 @@ onEveryEngine("once() results", (f) => {
     ["cyclic", cyclic, /has a circular reference/],
     ["a function", () => 1, /not serializable/],
     ["a Response inside another value", [new Response("{}")], /a Response/],
-    ["an Error", { error: new TypeError("declined") }, /a TypeError/],
+    ["an Error inside another value", { error: new TypeError("declined") }, /a TypeError/],
   ])(
     "are reported as resultDropped, without failing any call, if the value is %s",
     async (_, result, why) => {

@@ -137,7 +137,7 @@ onRealEngine("the locks guide's graceful shutdown example, run as a real process
     },
   );
 
-  it("completes each order exactly once and leaves no locks held when SIGTERM arrives at random times", async () => {
+  it("completes each order exactly once and releases the token and cart locks on a randomly timed SIGTERM", async () => {
     const provider = await startProvider();
     const [tokenKey, cartKey] = [f.name(), f.name()];
     await f.gateway.command("MSET", tokenKey, "0", cartKey, CART);

@@ -19,7 +19,7 @@ onEveryEngine("error storage", (f) => {
     expect((await cron.status({ prefix: job })).jobs).toMatchObject([{ error: STORED }]);
   });
 
-  it("stores a once() error with its causes and with secrets redacted, and omits causes from peek()", async () => {
+  it("stores a once() error with its causes and with secrets redacted, but peek()'s message omits the causes", async () => {
     const [{ once }, key] = [cronClient(f), f.name()];
     await expect(once(key, fail)).rejects.toBe(error);
     const keys = (await f.gateway.command("KEYS", `*${key}*`)) as string[];

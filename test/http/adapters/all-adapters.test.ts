@@ -179,7 +179,7 @@ describe.each(Object.entries(SERVERS))("an idempotent route in %s", (form, start
     expect([await retry(item), item.orders]).toEqual(["409 answer-not-kept", 1]);
   });
 
-  it("sends a response that's too large to store in full, and returns 409 answer-not-kept to a retry", async () => {
+  it("sends the whole response if it's too large to store, and returns 409 answer-not-kept to a retry", async () => {
     const long = JSON.stringify("x".repeat(300_000));
     const item = shop.add((response) => response.end(long));
     expect(await send(item)).toBe(`200 ${long}`);

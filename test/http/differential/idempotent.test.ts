@@ -52,7 +52,7 @@ function mayBeLost(form: string, { reply, bytes, style }: Plan, expected: Seen):
 }
 
 it.each(Object.entries(FORMS))(
-  "%s sends the same response with and without idempotency, including on retry",
+  "%s sends the same response with and without idempotency, and a retry gets it or answer-not-kept",
   async (form, create) => {
     const apps = create();
     await using plain = await serveScenes(await apps[0]);
