@@ -70,7 +70,7 @@ onEveryEngine("P9 resource leaks", (f) => {
     await expectLifetimes(namespace, QUEUE_MEMORY_MS);
   });
 
-  it("acquire calls that share a signal add one listener to it and leave no listeners or timers behind", async () => {
+  it("acquire calls that share a signal add one listener and leave no listeners or timers, whatever the outcome", async () => {
     const clock = countingClock();
     const { locks } = f.client({ clock });
     const name = f.name();

@@ -70,7 +70,7 @@ describe("P4, P10 invalid responses from the Redis REST endpoint", () => {
     },
   );
 
-  it("the error code depends only on the HTTP status, not on the body or content type", async () => {
+  it("the HTTP status determines the error code for any content type and any invalid body without an error field", async () => {
     await fc.assert(
       fc.asyncProperty(someCall, statuses, types, bodies, async (call, status, type, body) => {
         fc.pre(status !== 200 || body !== GRANT);
@@ -84,7 +84,7 @@ describe("P4, P10 invalid responses from the Redis REST endpoint", () => {
     );
   });
 
-  it("an error in the body makes the call reject without exposing the error text, for any status", async () => {
+  it("an error field in the body makes the call reject without exposing secrets, for any status", async () => {
     const words = fc.constantFrom(
       "ERR",
       "OOM",

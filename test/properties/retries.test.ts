@@ -105,7 +105,7 @@ describe("retries", () => {
     expect(retried).toBeGreaterThan(500);
   });
 
-  it('a wait with waitMs: Infinity rejects with "unavailable" instead of obeying a four-month Retry-After', async () => {
+  it('latch.wait with waitMs: Infinity rejects with "unavailable" instead of obeying a four-month Retry-After', async () => {
     const clock = watchedClock();
     const busy = async () => new Response("", { status: 429, headers: { "retry-after": "10000000" } });
     const store = restStore({ url: "http://127.0.0.1:1", token: "t", fetch: busy, clock });

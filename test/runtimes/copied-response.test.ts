@@ -7,7 +7,7 @@ import { npmNodeFile } from "./npm-node.ts";
 // Node 20 and 22 cancel a cloned response's body when it's garbage-collected. Node 24, which runs the tests, doesn't.
 
 it.each([20, 22])(
-  "a response cloned by idempotent or once keeps its body after garbage collection in Node %i",
+  "a copy of a response from idempotent or once keeps its body after garbage collection in Node %i",
   async (major) => {
     const input = await bundleApp(
       fileURLToPath(new URL("hosts/copied-response.ts", import.meta.url)),

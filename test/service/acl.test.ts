@@ -96,7 +96,7 @@ async function everything(): Promise<string[]> {
   return [...statuses, ...troubles];
 }
 
-test("the service works with what the documentation lists", async () => {
+test("the service works with only the documented ACL permissions and uses each service-specific command", async () => {
   await restrict(...documented);
   expect(await everything()).toEqual([]);
   const stats = String(await gateway.command("INFO", "commandstats"));

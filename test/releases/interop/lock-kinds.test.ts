@@ -8,7 +8,7 @@ const WAIT = { waitMs: 50_000, claimMs: 5000 };
 whereVersionsMeet(
   "a read/write lock shared between two Holdfast versions",
   (f, { first, second, opens, mayWait }) => {
-    it("a reader excludes the other version's writers, and a writer excludes its readers", async () => {
+    it("readers can share it, but a reader and a writer from different versions exclude each other", async () => {
       const name = f.name();
       const [before, after] = [locksOf(first, f).readWrite(name), locksOf(second, f).readWrite(name)];
       const reader = await before.read.acquire({ ttlMs: 60_000 });

@@ -79,7 +79,7 @@ whereVersionsContend(
       expect(again).not.toHaveBeenCalled();
     });
 
-    it("shareFailure returns the released version's error without the code of an earlier failure", async () => {
+    it("shareFailure rethrows the released version's error without the code of an earlier failure", async () => {
       const [{ released, current }, key, began] = [connect(), f.name(), gate()];
       await current(key, () => Promise.reject({ code: "earlier" })).catch(() => {});
       const fail = slowly(() => Promise.reject(new TypeError("down")));

@@ -19,7 +19,7 @@ onEveryEngine("long-hold checks on shared locks that can't all be inspected", (f
     { what: "101 holders", locks: 1, holders: 101 },
     { what: "51 shared locks", locks: 51, holders: 2 },
   ])(
-    "metrics and the log report an incomplete check for as long as there are $what",
+    "an incomplete check is logged once and shown in metrics for as long as there are $what",
     async ({ locks, holders }) => {
       const scene = await startScene(fixture);
       for (let i = 0; i < locks; i++) await addHolders(scene, `pool-${i}`, holders);

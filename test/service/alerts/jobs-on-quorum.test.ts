@@ -69,7 +69,7 @@ onEveryEngine("monitoring jobs whose locks are stored on a quorum", (fixture) =>
     expect((await runAgain()).json).toEqual({ state: "reopened" });
   });
 
-  it("each endpoint makes fewer than 50 database requests with 20 running jobs", async () => {
+  it("/healthz, /v1/jobs, /v1/stuck, and /metrics each make fewer than 50 requests with 20 running jobs", async () => {
     const { scene, begin, kill } = await startOnQuorum(fixture);
     onTestFinished(kill);
     for (let i = 0; i < 20; i++) await begin(`import-${i}`);
