@@ -73,7 +73,7 @@ describe("a single run of each benchmark scenario", () => {
     expect(value(rows, "granted after")).toBeLessThan(2900);
   });
 
-  it("measures when a holder learns of a lost lock if the server hangs, and records never for @upstash/lock", async () => {
+  it("measures when a holder learns of a lost lock if the server hangs, which @upstash/lock never reports", async () => {
     const rows = await rowsOf((bench) => silentServer(bench, 4, [holdfast, upstashLock()]));
     expect(value(rows, "told after the expiry")).toEqual(expect.any(Number));
     expect(value(rows, "told after the expiry", upstashLock().name)).toBeNull();

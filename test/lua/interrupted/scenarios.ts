@@ -74,55 +74,55 @@ function breakAll(cast: Cast, client: Locks): Promise<unknown> {
 const readers = (count: number) => Array<number>(count).fill(1);
 
 export const SCENES: Readonly<Record<string, Scene>> = {
-  "a mutex is taken": { kind: MUTEX, before: nothing, act: acquire(1) },
-  "a first waiter queues": { kind: MUTEX, before: busy(1, 1), act: acquire(1) },
-  "a second waiter queues": { kind: MUTEX, before: busy(1, 1, 1), act: acquire(1) },
-  "a third waiter queues": { kind: MUTEX, before: busy(1, 1, 1, 1), act: acquire(1) },
-  "a mutex is released": { kind: MUTEX, before: held(1, 0), act: release },
-  "a mutex is extended": { kind: MUTEX, before: held(1, 0), act: extend },
-  "a mutex is handed on": { kind: MUTEX, before: held(1, 0, 1), act: release },
-  "a mutex is handed on, and two more wait": { kind: MUTEX, before: held(1, 0, 1, 1, 1), act: release },
-  "a mutex is extended while others wait": { kind: MUTEX, before: held(1, 0, 1, 1), act: extend },
-  "a mutex is stolen": {
+  "acquiring a free mutex": { kind: MUTEX, before: nothing, act: acquire(1) },
+  "queuing the first waiter for a mutex": { kind: MUTEX, before: busy(1, 1), act: acquire(1) },
+  "queuing a second waiter for a mutex": { kind: MUTEX, before: busy(1, 1, 1), act: acquire(1) },
+  "queuing a third waiter for a mutex": { kind: MUTEX, before: busy(1, 1, 1, 1), act: acquire(1) },
+  "releasing a mutex with no waiters": { kind: MUTEX, before: held(1, 0), act: release },
+  "extending a mutex with no waiters": { kind: MUTEX, before: held(1, 0), act: extend },
+  "releasing a mutex with one waiter": { kind: MUTEX, before: held(1, 0, 1), act: release },
+  "releasing a mutex with three waiters": { kind: MUTEX, before: held(1, 0, 1, 1, 1), act: release },
+  "extending a mutex with two waiters": { kind: MUTEX, before: held(1, 0, 1, 1), act: extend },
+  "stealing a mutex": {
     kind: MUTEX,
     before: busy(1, 1, 1, 1),
     act: (cast, client) => client.acquire(cast.name, { steal: true, ttlMs: TTL_MS, waitMs: 0 }),
   },
-  "a mutex is broken": {
+  "force-releasing a mutex": {
     kind: MUTEX,
     before: busy(1, 1, 1),
     act: breakAll,
   },
-  "a waiter gives up": {
+  "canceling a waiter that timed out": {
     kind: MUTEX,
     before: busy(1, 1, 1),
     stops: ([, script = ""]) =>
       script === cancelScript.keyLockingDigest || script.endsWith(cancelScript.source),
     act: (cast, client) => client.acquire(cast.name, { waitMs: 60, ttlMs: TTL_MS }),
   },
-  "several mutexes are taken": {
+  "acquiring two mutexes with acquireAll": {
     kind: MUTEX,
     before: nothing,
     act: (cast, client) => client.acquireAll([cast.name, `${cast.name}-2`], { ttlMs: TTL_MS }),
   },
-  "a first reader comes": { kind: READ_WRITE, before: nothing, act: acquire(1) },
-  "a fourth reader comes": { kind: READ_WRITE, before: busy(1, 3), act: acquire(1) },
-  "a ninth reader comes": { kind: READ_WRITE, before: busy(1, 8), act: acquire(1) },
-  "a thirteenth reader comes": { kind: READ_WRITE, before: busy(1, 12), act: acquire(1) },
-  "a writer comes": { kind: READ_WRITE, before: nothing, act: acquire(WRITER) },
-  "a writer waits for readers": { kind: READ_WRITE, before: busy(1, 3), act: acquire(WRITER) },
-  "a reader of ten goes": { kind: READ_WRITE, before: held(1, 9), act: release },
-  "the last reader lets a writer in": { kind: READ_WRITE, before: held(1, 0, WRITER, 1), act: release },
-  "a writer lets a reader in": { kind: READ_WRITE, before: held(WRITER, 0, 1, WRITER), act: release },
-  "a writer lets ten readers in": { kind: READ_WRITE, before: held(WRITER, 0, ...readers(10)), act: release },
-  "a reader of ten goes on": { kind: READ_WRITE, before: held(1, 9, WRITER), act: extend },
-  "the first reader of ten goes on": { kind: READ_WRITE, before: longHeld, act: extend },
-  "a reader becomes the writer": {
+  "acquiring the first read lock": { kind: READ_WRITE, before: nothing, act: acquire(1) },
+  "acquiring a fourth read lock": { kind: READ_WRITE, before: busy(1, 3), act: acquire(1) },
+  "acquiring a ninth read lock": { kind: READ_WRITE, before: busy(1, 8), act: acquire(1) },
+  "acquiring a thirteenth read lock": { kind: READ_WRITE, before: busy(1, 12), act: acquire(1) },
+  "acquiring a free write lock": { kind: READ_WRITE, before: nothing, act: acquire(WRITER) },
+  "queuing a writer behind three readers": { kind: READ_WRITE, before: busy(1, 3), act: acquire(WRITER) },
+  "releasing one of ten read locks": { kind: READ_WRITE, before: held(1, 9), act: release },
+  "releasing the last read lock to a writer": { kind: READ_WRITE, before: held(1, 0, WRITER, 1), act: release },
+  "releasing a write lock to one reader": { kind: READ_WRITE, before: held(WRITER, 0, 1, WRITER), act: release },
+  "releasing a write lock to ten readers": { kind: READ_WRITE, before: held(WRITER, 0, ...readers(10)), act: release },
+  "extending the newest of ten read locks": { kind: READ_WRITE, before: held(1, 9, WRITER), act: extend },
+  "extending the oldest of ten read locks": { kind: READ_WRITE, before: longHeld, act: extend },
+  "upgrading a read lock to a write lock": {
     kind: READ_WRITE,
     before: held(1, 0),
     act: (cast, client, lease) => client.readWrite(cast.name).upgrade(lease),
   },
-  "a writer becomes a reader": {
+  "downgrading a write lock to a read lock": {
     kind: READ_WRITE,
     before: held(WRITER, 0, 1, 1),
     act(cast, client, lease) {
@@ -130,15 +130,15 @@ export const SCENES: Readonly<Record<string, Scene>> = {
       return client.readWrite(cast.name).downgrade(lease);
     },
   },
-  "all readers are broken": {
+  "force-releasing ten read locks": {
     kind: READ_WRITE,
     before: busy(1, 10, WRITER),
     act: breakAll,
   },
-  "a permit is taken": { kind: SEMAPHORE, before: nothing, act: acquire(1) },
-  "the last permits are taken": { kind: SEMAPHORE, before: busy(1, 10), act: acquire(2) },
-  "a full semaphore is waited for": { kind: SEMAPHORE, before: busy(1, PERMITS, 1), act: acquire(3) },
-  "the first permit of ten is given back, and its lease would have expired": {
+  "acquiring a semaphore permit": { kind: SEMAPHORE, before: nothing, act: acquire(1) },
+  "acquiring the last two permits": { kind: SEMAPHORE, before: busy(1, 10), act: acquire(2) },
+  "queuing for a full semaphore": { kind: SEMAPHORE, before: busy(1, PERMITS, 1), act: acquire(3) },
+  "releasing the oldest of ten permits, then waiting past its original expiry": {
     kind: SEMAPHORE,
     before: longHeld,
     async act(cast, _, lease) {
@@ -148,9 +148,9 @@ export const SCENES: Readonly<Record<string, Scene>> = {
       await cast.fill();
     },
   },
-  "a permit is given back": { kind: SEMAPHORE, before: held(1, 2), act: release },
-  "permits go to two who wait": { kind: SEMAPHORE, before: held(5, 7, 2, 3), act: release },
-  "permits go to more waiters than the record has room for, beside an overflow": {
+  "releasing a permit": { kind: SEMAPHORE, before: held(1, 2), act: release },
+  "releasing permits to two waiters": { kind: SEMAPHORE, before: held(5, 7, 2, 3), act: release },
+  "releasing permits to more waiters than fit in a lock record that has already overflowed": {
     kind: semaphore(15),
     before: held(6, 9, ...readers(7)),
     async act(cast, _, lease) {
@@ -160,7 +160,7 @@ export const SCENES: Readonly<Record<string, Scene>> = {
       await cast.fill();
     },
   },
-  "a semaphore is resized": {
+  "resizing a semaphore": {
     kind: SEMAPHORE,
     before: busy(1, 3),
     act: (cast, client) => client.semaphore(cast.name, { permits: PERMITS }).resize(PERMITS),

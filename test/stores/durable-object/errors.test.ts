@@ -81,7 +81,7 @@ describe("a failed Durable Object call", () => {
     expect(sent.filter((name) => name === "acquire")).toHaveLength(1);
   });
 
-  it("causes fewer than 200 requests to an overloaded object when 120 calls fail over a minute", async () => {
+  it("doesn't flood an overloaded object: 120 failing calls in a minute send fewer than 200 requests", async () => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
     const fetch = vi.fn(() => Promise.reject(objectError("Too many requests queued.", { overloaded: true })));

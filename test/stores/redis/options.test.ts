@@ -80,15 +80,15 @@ for (const [shown, options] of Object.entries({
   "{}": {},
   "{ RESP: 2 }": { RESP: 2 as const },
   "{ RESP: 3 }": { RESP: 3 as const },
-  "strings as bytes": { commandOptions: { typeMapping: { 36: Buffer, 43: Buffer } } },
-  "numbers as strings": { commandOptions: { typeMapping: { 58: String } } },
+  "with strings mapped to Buffers": { commandOptions: { typeMapping: { 36: Buffer, 43: Buffer } } },
+  "with numbers mapped to strings": { commandOptions: { typeMapping: { 58: String } } },
   "{ keyPrefix }": { keyPrefix: "app:" },
   "{ disableOfflineQueue, database }": { disableOfflineQueue: true, database: 3 },
   "{ pingInterval }": { pingInterval: 100 },
 }))
   stores[`node-redis ${shown}`] = async (server) =>
     nodeRedisStore(await clients.nodeRedis(server, options as object));
-stores["node-redis, a pool"] = async ({ url }) => {
+stores["a node-redis pool"] = async ({ url }) => {
   const pool = clients.keep(createClientPool({ url }, { minimum: 1, maximum: 3 }));
   return nodeRedisStore((await pool.connect()) ?? pool);
 };
@@ -98,9 +98,9 @@ for (const options of [{}, { stringNumbers: true, enableAutoPipelining: true, ke
 stores["node-redis 5"] = async ({ url }) =>
   nodeRedisStore(await clients.keep(createClient5({ url })).connect());
 const login = { username: "locks", password: "password" };
-stores["ioredis with TLS and few rights"] = () =>
+stores["ioredis with TLS and minimal ACL permissions"] = () =>
   ioredisStore(clients.ioredis({ port: tlsPort }, { tls: { ca: CERT }, ...login }));
-stores["node-redis with TLS and few rights"] = async () =>
+stores["node-redis with TLS and minimal ACL permissions"] = async () =>
   nodeRedisStore(await clients.nodeRedis({ port: tlsPort }, { socket: { tls: true, ca: CERT }, ...login }));
 
 describe.each(Object.entries(stores))("a store using %s", (_, make) => {

@@ -212,7 +212,7 @@ test.each([
   expect(() => upstashStore(foreign as never)).toThrow("new Redis({ url, token })");
 });
 
-test("upstashStore throws if the client would send its token over plain HTTP", () => {
+test("upstashStore throws if the client would send its token to an Upstash host over plain HTTP", () => {
   expect(() => upstashStore(new Redis({ ...config, url: "http://eu1-db.upstash.io" }))).toThrow("https:");
 });
 

@@ -34,7 +34,7 @@ test.each(CRON_GUIDES)(
   },
 );
 
-test("holding an editor lock with useLock costs about 3,800 commands an hour, as docs/guides/service/costs.md says", async () => {
+test("an editor's lease costs about 3,800 commands an hour, or 4,600 with useLock and alerts, as documented", async () => {
   const lease = await measureEditor(false);
   expect(lease.commands).toBeLessThan(3850);
   expect(prices.editor.commands, "with the watch and alerts").toBeLessThan(4650);

@@ -79,23 +79,23 @@ const other =
 
 /** Cases that apply to both jobs and `once` keys. */
 export const TASK_COMMANDS: readonly StoppedCommand[] = [
-  { what: "the first begin", command: begin(10) },
-  { what: "a begin after a failure", before: after(begin(10), finish(10, "failed")), command: begin(20) },
-  { what: "a begin after a crash", before: begin(10), command: begin(20) },
-  { what: "a begin after a success", before: after(begin(10), finish(10, "succeeded")), command: begin(20) },
-  { what: "a success", before: begin(10), command: finish(10, "succeeded") },
-  { what: "a failure", before: begin(10), command: finish(10, "failed") },
-  { what: "a loss", before: begin(10), command: finish(10, "abandoned") },
-  { what: "a success whose record is lost", command: finish(10, "succeeded"), unlisted: true },
-  { what: "taking back a begin", before: begin(10), command: finish(10, "withdrawn") },
-  { what: "taking back a begin that never arrived", command: finish(10, "withdrawn") },
+  { what: "starting the first attempt", command: begin(10) },
+  { what: "starting an attempt after a failure", before: after(begin(10), finish(10, "failed")), command: begin(20) },
+  { what: "starting an attempt after a crash", before: begin(10), command: begin(20) },
+  { what: "a duplicate start after a success", before: after(begin(10), finish(10, "succeeded")), command: begin(20) },
+  { what: "recording a success", before: begin(10), command: finish(10, "succeeded") },
+  { what: "recording a failure", before: begin(10), command: finish(10, "failed") },
+  { what: "recording an abandoned attempt", before: begin(10), command: finish(10, "abandoned") },
+  { what: "recording a success after a lost start", command: finish(10, "succeeded"), unlisted: true },
+  { what: "withdrawing a start", before: begin(10), command: finish(10, "withdrawn") },
+  { what: "withdrawing a start that never arrived", command: finish(10, "withdrawn") },
   {
-    what: "taking back a second attempt",
+    what: "withdrawing a second attempt",
     before: after(begin(10), finish(10, "failed"), begin(20)),
     command: finish(20, "withdrawn"),
   },
   {
-    what: "taking back a begin that never arrived, after a crash",
+    what: "withdrawing a lost start after a crash",
     before: begin(10),
     command: finish(20, "withdrawn"),
   },
@@ -106,9 +106,9 @@ const HOLD = { lockAtLeastForMs: 50_000, scheduledAt: Date.UTC(2026, 0, 1) };
 /** Adds the job-only cases: holds, histories, and skipped deliveries. */
 export const JOB_COMMANDS: readonly StoppedCommand[] = [
   ...TASK_COMMANDS,
-  { what: "a begin that holds others off", before: other(begin(5)), command: begin(10, HOLD) },
-  { what: "taking that back", before: begin(10, HOLD), command: finish(10, "withdrawn") },
-  { what: "a delivery while it runs", before: begin(10), command: begin(0, { held: true }) },
+  { what: "starting a run with lockAtLeastForMs", before: other(begin(5)), command: begin(10, HOLD) },
+  { what: "withdrawing a lockAtLeastForMs start", before: begin(10, HOLD), command: finish(10, "withdrawn") },
+  { what: "a duplicate delivery during a run", before: begin(10), command: begin(0, { held: true }) },
   { what: "a delivery while another occurrence runs", before: other(begin(10)), command: begin(0) },
   {
     what: "a delivery after the last attempt",
