@@ -123,12 +123,12 @@ onEveryEngine("idempotent() with commit() and nested wrappers", (fixture) => {
 
   it.each<[string, (steps: Route[], request: Request) => Promise<unknown>]>([
     ["sequentially", async ([reserve, pay], request) => [await reserve?.(request), await pay?.(request)]],
-    ["at once", (steps, request) => Promise.all(steps.map((step) => step(request)))],
+    ["concurrently", (steps, request) => Promise.all(steps.map((step) => step(request)))],
   ])("commit() throws if the same request is passed to two separate wrappers (%s)", async (how, pass) => {
     const paying = gate();
     const reserve = wrap(
       async () => {
-        if (how === "at once") await paying.opened;
+        if (how === "concurrently") await paying.opened;
         return new Response("reserved");
       },
       { scope: () => "stock" },

@@ -92,12 +92,12 @@ for (const { name: browserName, isInstalled, start } of BROWSERS)
         await until(name, { held: true, waiting: 0 });
       });
 
-      it.each(["as it is", "while its script is slow"])(
+      it.each(["normally", "while its script is slow"])(
         "releases all leases and leaves all queues when the tab is closed %s",
         async (how) => {
           const tab = await open();
           const allEnded = await takeOneOfEach(tab);
-          if (how !== "as it is") await tab.evaluate(() => page.sendSlowly());
+          if (how !== "normally") await tab.evaluate(() => page.sendSlowly());
           await close(tab);
           await allEnded();
         },

@@ -112,9 +112,21 @@ export const SCENES: Readonly<Record<string, Scene>> = {
   "acquiring a free write lock": { kind: READ_WRITE, before: nothing, act: acquire(WRITER) },
   "queuing a writer behind three readers": { kind: READ_WRITE, before: busy(1, 3), act: acquire(WRITER) },
   "releasing one of ten read locks": { kind: READ_WRITE, before: held(1, 9), act: release },
-  "releasing the last read lock to a writer": { kind: READ_WRITE, before: held(1, 0, WRITER, 1), act: release },
-  "releasing a write lock to one reader": { kind: READ_WRITE, before: held(WRITER, 0, 1, WRITER), act: release },
-  "releasing a write lock to ten readers": { kind: READ_WRITE, before: held(WRITER, 0, ...readers(10)), act: release },
+  "releasing the last read lock to a writer": {
+    kind: READ_WRITE,
+    before: held(1, 0, WRITER, 1),
+    act: release,
+  },
+  "releasing a write lock to one reader": {
+    kind: READ_WRITE,
+    before: held(WRITER, 0, 1, WRITER),
+    act: release,
+  },
+  "releasing a write lock to ten readers": {
+    kind: READ_WRITE,
+    before: held(WRITER, 0, ...readers(10)),
+    act: release,
+  },
   "extending the newest of ten read locks": { kind: READ_WRITE, before: held(1, 9, WRITER), act: extend },
   "extending the oldest of ten read locks": { kind: READ_WRITE, before: longHeld, act: extend },
   "upgrading a read lock to a write lock": {

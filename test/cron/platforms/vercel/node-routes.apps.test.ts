@@ -227,16 +227,16 @@ it("withVercelCron records a failure if a Nuxt-style handler returns an Error", 
   expect(await states()).toEqual(["failed"]);
 });
 
-it.each(["its caller leaves", "its time is up"])(
+it.each(["the client disconnects", "its time limit expires"])(
   "withVercelCron warns about a handler that returned without ending its response when %s",
   async (moment) => {
     const caller = new AbortController();
     let end = () => {};
     function handler(_req: IncomingMessage, res: ServerResponse): void {
       end = () => void res.end();
-      if (moment === "its caller leaves") caller.abort();
+      if (moment === "the client disconnects") caller.abort();
     }
-    const limit = moment === "its time is up" && { lockAtMostForMs: 1000 };
+    const limit = moment === "its time limit expires" && { lockAtMostForMs: 1000 };
     const { call, states } = await start(withVercelCron("job", handler, { ...options, ...limit }));
     const answered = call({ signal: caller.signal }).catch(() => {});
     const logged = [[expect.stringMatching(/handler for job .* without ending its response/)]];

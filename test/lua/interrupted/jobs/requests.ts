@@ -80,9 +80,17 @@ const other =
 /** Cases that apply to both jobs and `once` keys. */
 export const TASK_COMMANDS: readonly StoppedCommand[] = [
   { what: "starting the first attempt", command: begin(10) },
-  { what: "starting an attempt after a failure", before: after(begin(10), finish(10, "failed")), command: begin(20) },
+  {
+    what: "starting an attempt after a failure",
+    before: after(begin(10), finish(10, "failed")),
+    command: begin(20),
+  },
   { what: "starting an attempt after a crash", before: begin(10), command: begin(20) },
-  { what: "a duplicate start after a success", before: after(begin(10), finish(10, "succeeded")), command: begin(20) },
+  {
+    what: "a duplicate start after a success",
+    before: after(begin(10), finish(10, "succeeded")),
+    command: begin(20),
+  },
   { what: "recording a success", before: begin(10), command: finish(10, "succeeded") },
   { what: "recording a failure", before: begin(10), command: finish(10, "failed") },
   { what: "recording an abandoned attempt", before: begin(10), command: finish(10, "abandoned") },
